@@ -50,7 +50,6 @@ minutes: 15
 template: fastapi-service
 open:
   - orders/main.py
-editable: service
 seeds: [1, 2]
 points: 2
 requests:

@@ -56,6 +56,8 @@ export const termsSchema = z.object({
   /** The paths of the files that the solution changes, and of the others in which edits count. */
   asked: z.array(text),
   editable: z.array(text),
+  /** Absent if nothing is locked, and in what release 1.1 published, where new files could replace locked ones. */
+  locked: z.optional(z.array(text)),
   seeds: z.array(z.int()),
   points: number,
   guards: z.array(text),

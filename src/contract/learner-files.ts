@@ -2,6 +2,7 @@ import { CLUSTER_FILE, findClusterFile } from './cluster-files.ts'
 import { isSameContent, type Files } from './files.ts'
 import { isLabFile, type Lab } from './lab.ts'
 import type { Lesson } from './lesson.ts'
+import { hasLockedDockerfile, isLocked } from './locked-files.ts'
 
 /** The files that define a lab besides its Compose file and its template. */
 const BESIDE = /^((docker-)?compose\.override\.ya?ml|samconfig\.toml|\.env)$/
@@ -19,7 +20,7 @@ export interface GradedFileSelection {
   putBack: string[]
 }
 
-export type Task = Pick<Lesson, 'start' | 'solution' | 'editable'>
+export type Task = Pick<Lesson, 'start' | 'solution' | 'editable' | 'locked'>
 
 /** Where an export puts its programs, also in a copy of the project. Hidden folders, such as .github, belong to tools. */
 const EXPORT_FOLDER = /^(?!\.)(?:[^/]+\/)*?faultline\//
@@ -36,13 +37,11 @@ export function isReserved({ start, solution }: Task, path: string): boolean {
 
 /**
  * [G1] [G80] Says whether the learner's version of a file is graded. It is for the files that the solution changes, the
- * lesson's `editable` ones, and files that the learner added beside them. Everything else, such as another team's
- * service or compose.yaml, comes from the lesson, so that a verdict depends only on what the lesson asks for.
+ * lesson's `editable` ones, and files that the learner added beside them. Everything else, such as a locked file,
+ * another team's service or compose.yaml, comes from the lesson, so that a verdict depends only on the learner's work.
  */
-export function createCountsTest(
-  { start, solution, editable = [] }: Task,
-  files: Readonly<Files>,
-): (path: string) => boolean {
+export function createCountsTest(lesson: Task, files: Readonly<Files>): (path: string) => boolean {
+  const { start, solution, editable = [] } = lesson
   const own = [...Object.keys(solution), ...editable]
   const asked = new Set(own.map(folderOf))
   const given = new Set(Object.keys(start).map(folderOf))
@@ -51,8 +50,8 @@ export function createCountsTest(
     if (own.length === 0 || Object.hasOwn(solution, path)) return true
     // An upload may have only the files that its learner has changed.
     if (editable.includes(path)) return Object.hasOwn(files, path)
-    if (Object.hasOwn(start, path) || definesLab(path, files[path]) || isReserved({ start, solution }, path))
-      return false
+    if (Object.hasOwn(start, path) || isLocked(lesson, path)) return false
+    if (definesLab(path, files[path]) || isReserved(lesson, path)) return false
     const folder = folderOf(path)
     // In a cluster, a folder such as payments-v1/ would take the place of payments/.
     const isGiven =
@@ -85,16 +84,17 @@ const isWiring = (file: Files[string] | undefined): boolean => typeof file === '
 
 /**
  * The lab for the graded files. The learner's own services are built and started as the learner configured them,
- * because their files may have moved. `own` is the lab of the submitted files, or null if it cannot be read.
+ * because their files may have moved, unless the Dockerfile is locked. `own` is the lab of the submitted files, or null
+ * if it cannot be read.
  */
-export function gradedLab({ solution }: Pick<Lesson, 'solution'>, lab: Lab, own: Lab | null): Lab {
+export function gradedLab(lesson: Task, lab: Lab, own: Lab | null): Lab {
   const services = lab.services.map((service) => {
     const theirs = own?.services.find(({ name }) => name === service.name)
-    const isAsked = Object.keys(solution).some(
+    const isAsked = Object.keys(lesson.solution).some(
       (path) => service.context === '' || path.startsWith(`${service.context}/`),
     )
     // The cluster starts a workload, from the graded manifests and Dockerfiles.
-    return theirs && isAsked && !service.workload
+    return theirs && isAsked && !service.workload && !hasLockedDockerfile(lesson, service.context)
       ? { ...service, context: theirs.context, command: theirs.command }
       : service
   })

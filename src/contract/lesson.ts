@@ -58,11 +58,10 @@ export interface Lesson {
   start: Files
   /** Overlay that passes every check. */
   solution: Files
-  /**
-   * [G80] The further files of the starter in which a learner's edits count. Absent unless learners may change their
-   * whole service.
-   */
+  /** [G80] The further files of the starter in which a learner's edits count. Absent if only the solution's do. */
   editable?: string[]
+  /** [G85] The files and folders that the author has locked, if there are any. */
+  locked?: string[]
   /** [D11] Set in a site without solutions. `solution` still names its files, but they are empty. */
   hidesSolution?: true
   /** [U80] The last step of help, if the course chooses one. */

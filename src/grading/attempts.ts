@@ -14,11 +14,11 @@ import type { Catalogue } from './intake/catalogue.ts'
 import { filesToEdit } from './intake/recognise-lesson.ts'
 import type { SubmittedProject } from './intake/sorting.ts'
 import type { Submission } from './intake/submissions.ts'
-import { formatTruncatedList, isDocument } from './intake/unused-inputs.ts'
+import { formatTruncatedList } from './intake/unused-inputs.ts'
 import type { SubmissionTimes } from './lateness/submission-time-tables.ts'
 import { resolveAttemptTimings, type Timing, type UntimedAttempt } from './lateness/attempt-timing.ts'
 import type { Withheld } from './grading-yaml.ts'
-import { selectLearnerFiles } from './learner-files.ts'
+import { listDiscardedEdits, selectLearnerFiles } from './learner-files.ts'
 import type { Learner } from './roster/match-uploads.ts'
 import { explainWrongSeed } from './replay-sitting.ts'
 
@@ -177,7 +177,7 @@ function prepare(
     key: gradeKey(graded, files, problem, randomRuns),
     problem,
     notes,
-    discarded: putBack.filter((file) => isInOwnService(file, asked) && !isDocument(file)),
+    discarded: listDiscardedEdits(graded, files),
     untimed,
     isPartial,
     resembles: recognised === id ? undefined : recognised,
@@ -185,9 +185,6 @@ function prepare(
     reported: uploader === learner ? found.reported : undefined,
   }
 }
-
-const isInOwnService = (file: string, asked: readonly string[]): boolean =>
-  file.includes('/') && asked.some((one) => one.startsWith(file.slice(0, file.indexOf('/') + 1)))
 
 /** A few files may fit several variants of a lesson equally well, and would fail the checks of the wrong one. */
 function unknownVariant({ variants, lesson }: GradedLesson, files: Files): string {

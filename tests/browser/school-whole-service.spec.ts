@@ -12,7 +12,6 @@ test.describe.configure({ timeout: 1_200_000 })
 const PROOF = { timeout: 240_000 }
 const TITLE = 'No ghost items'
 const CLIENT = 'api/inventory_client.py'
-const WHOLE = /^Learners may change the whole service/
 
 let school: RunningSchool
 test.beforeAll(async () => {
@@ -33,7 +32,7 @@ test('[G82] [AU20] [SC24] [SC131] [SC132] work in another file, in one of two cl
   const { link } = await asUser<{ link: string }>(instructor, 'POST', `/api/classes/${id}/invitations`, invitation)
   await join(learner, link, 'A Learner')
 
-  await test.step('a lesson without the key is offered the whole service, and its author declines', async () => {
+  await test.step('the author locks a file in the draft, and publishes it', async () => {
     const zip = test.info().outputPath('lesson.zip')
     fs.writeFileSync(zip, createProjectZip(wrapInCourse(GHOSTS), 'course'))
     await open(instructor, '/write')
@@ -42,25 +41,19 @@ test('[G82] [AU20] [SC24] [SC131] [SC132] work in another file, in one of two cl
     await (await choosing).setFiles(zip)
     await editorReady(instructor)
     await button(table(instructor), 'Pause checking').click()
+    await instructor.getByRole('tab', { name: 'Tools' }).click()
+    const files = instructor.getByRole('region', { name: 'Files that count' })
+    await files.getByRole('checkbox', { name: CLIENT }).uncheck()
+    await expect(files.getByRole('checkbox', { name: 'api/Dockerfile' })).toBeChecked()
+    await shot(instructor, 'files-that-count')
     await button(instructor, 'Publish').click()
     await dialog.getByRole('combobox', { name: 'Class' }).selectOption({ label: 'Spring' })
-    await expect(dialog.getByRole('checkbox', { name: WHOLE })).toBeChecked()
-    await dialog.getByRole('checkbox', { name: WHOLE }).uncheck()
     await button(dialog, 'Prove it in the school').click()
     await expect(dialog).toContainText('it opens at once', PROOF)
     await review(instructor, 'publish-new')
     await button(dialog, 'Publish to the class').click()
     await expect(dialog).toContainText('Edition 1 is published')
     await instructor.keyboard.press('Escape')
-  })
-
-  await test.step('the author locks a file in the draft', async () => {
-    await instructor.getByRole('tab', { name: 'Tools' }).click()
-    const files = instructor.getByRole('region', { name: 'Files that count' })
-    await files.getByRole('checkbox', { name: WHOLE }).check()
-    await files.getByRole('checkbox', { name: 'api/Dockerfile' }).uncheck()
-    await expect(files.getByRole('checkbox', { name: CLIENT })).toBeChecked()
-    await shot(instructor, 'files-that-count')
   })
 
   await test.step('the learner is warned before handing in, and told afterwards', async () => {
@@ -70,7 +63,7 @@ test('[G82] [AU20] [SC24] [SC131] [SC132] work in another file, in one of two cl
     await editorReady(learner)
     for (const [path, text] of Object.entries(IN_OTHER_FILE).toReversed()) {
       await openFile(learner, path)
-      await expect(learner.getByText('Edits here do not count')).toHaveCount(path === CLIENT ? 1 : 0)
+      await expect(learner.getByText('Locked: edits here do not count')).toHaveCount(path === CLIENT ? 1 : 0)
       await replaceFile(learner, text as string)
     }
     await shot(learner, 'not-counted')

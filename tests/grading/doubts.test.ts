@@ -3,6 +3,7 @@ import path from 'node:path'
 import { unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { classOf, HELLO } from './made-up.ts'
+import { COURSE } from './platforms/course.ts'
 import { grade, upload } from './stated-points.ts'
 
 const UPLOADS = { ...upload('Ann', '01-hello', 4), ...upload('Bob', '01-hello', 2) }
@@ -71,6 +72,7 @@ it('[GR14] an override that names nobody holds up the lesson, and learners do no
 it('[GR14] work that loses points while its edits are discarded gets no grade', async () => {
   const edit = (who: string, file: string) => ({ [`class/${who}/01-hello/${file}`]: 'mine = 1\n' })
   const uploads = {
+    [`${HELLO}/lesson.md`]: COURSE[`${HELLO}/lesson.md`]!.replace('points:', 'locked: [greeter/words.py]\npoints:'),
     [`${HELLO}/start/greeter/words.py`]: '',
     ...UPLOADS,
     ...upload('Cy', '01-hello', 2),

@@ -101,10 +101,10 @@ it('[G22] the digest of a lesson changes with its outside world, and not with it
   expect(await digestWith(`${world}export const price = 2\n`)).not.toBe(await digestWith(world))
 })
 
-it('[G80] [G81] evidence with an edit that did not count is repeated after the lesson opens the whole service', async () => {
+it('[G80] [G81] evidence with an edit that did not count is repeated now that the whole service counts', async () => {
   const given = { 'start/greeter/words.py': '' }
-  const text = lesson()['lesson.md']!.replace('points:', 'editable: service\npoints:')
-  const [before, opened] = [await load(courseAt(given)), courseAt({ ...given, 'lesson.md': text })]
+  const text = lesson()['lesson.md']!.replace('points:', 'editable: solution\npoints:')
+  const [before, opened] = [await load(courseAt({ ...given, 'lesson.md': text })), courseAt(given)]
   const files = { ...before.lesson.start, 'greeter/main.py': `import words\n${SOLUTION}`, 'greeter/words.py': '1 / 0' }
   const passed = await grader.grade(before, files, '', limits())
   expect([passed.points, (await grader.grade(await load(opened), files, '', limits())).points]).toEqual([3, 0])

@@ -49,7 +49,7 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
 
   const correction = { folder: withLocked('api/Dockerfile'), basedOn: 1 }
   expect(await publish(await as<Upload>('POST', '/uploads', correction))).toMatchObject({
-    sentences: expect.arrayContaining([`Learners’ edits now count in ${CLIENT}.`]),
+    sentences: expect.arrayContaining([`Learners’ edits now count in ${CLIENT}.`, 'It now locks api/Dockerfile.']),
     grades: [],
     outdated: 1,
   })

@@ -36,14 +36,10 @@ export const withoutKeys = (source: string, keys: readonly string[]): string =>
     ? withFront(source, (front) => keys.forEach((key) => front.delete(key)))
     : source
 
-/** [G80] Says where learners' edits count. */
-export const withEditable = (
-  source: string,
-  editable: 'service' | 'solution',
-  locked: readonly string[] = [],
-): string =>
+/** [G80] Lets edits count in the whole service, apart from these files and folders. */
+export const withLocked = (source: string, locked: readonly string[]): string =>
   withFront(source, (front) => {
-    front.set('editable', editable)
+    front.delete('editable')
     if (locked.length > 0) front.set('locked', front.createNode(locked))
     else front.delete('locked')
   })

@@ -44,7 +44,6 @@ objectives:
 minutes: 20
 open:
   - ${JSON.stringify(program)}
-editable: service
 seeds: [1, 2]
 points: 2
 sources:

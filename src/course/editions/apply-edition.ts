@@ -6,7 +6,7 @@ type StoredTask = NonNullable<Edition['sitting']>['tasks'][number]
 
 /** Returns the lesson under the terms of an edition. Its text stays the current one. */
 export function applyEdition(
-  { sitting: today, ...lesson }: Lesson,
+  { sitting: today, locked: _locked, ...lesson }: Lesson,
   { id, asked, sitting, mails = {}, ...edition }: Edition,
 ): LessonInEdition {
   const solution = Object.fromEntries(asked.map((path) => [path, lesson.solution[path] ?? '']))

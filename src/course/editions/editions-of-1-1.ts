@@ -10,7 +10,10 @@ export const withEngineOf1_1 = <L extends Pick<Lesson, 'checks' | 'machinesDiffe
 })
 
 /** [G81] Nothing says whether the whole service counted then. If it does now, the lesson may have been either edition. */
-export function listEditionsOf1_1<L extends Pick<Lesson, 'checks' | 'editable'>>(lesson: L) {
+export function listEditionsOf1_1<L extends Pick<Lesson, 'checks' | 'editable' | 'locked'>>({
+  locked: _locked,
+  ...lesson
+}: L) {
   const { editable = [] } = lesson
   return [...(editable.length > 0 ? [editable] : []), []].map((counted: string[]) => ({
     ...lesson,

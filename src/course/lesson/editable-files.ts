@@ -4,22 +4,14 @@ import type { FileContent } from '../../contract/files.ts'
 import { hasProgram, type Lab, type LabService, type SourceProblem } from '../../contract/lab.ts'
 import { definesLab } from '../../contract/learner-files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
+import { isLockedBy } from '../../contract/locked-files.ts'
 import { findClosestName } from '../../lab/problems.ts'
 import type { ParsedFrontmatter } from './frontmatter.ts'
-import type { Frontmatter } from './schema.ts'
 
 type Layers = Pick<Lesson, 'start' | 'solution'>
 
 /** A grader installs only the lesson's own packages, so Check must not use a learner's list either. */
 const PACKAGE_LIST = /(^|\/)(requirements[^/]*\.(txt|in)|pyproject\.toml|Pipfile|[^/]+\.lock)$/
-
-/** `entry`: a file or a folder, as `locked` names it. */
-export const isLockedBy = (path: string, entry: string): boolean =>
-  path === entry || path.startsWith(`${entry.replace(/\/$/, '')}/`)
-
-/** A lesson that says nothing is from before there was a choice, and its grades must stay as they are. */
-export const opensWholeService = ({ editable, locked }: Pick<Frontmatter, 'editable' | 'locked'>): boolean =>
-  editable === undefined ? locked !== undefined : editable === 'service'
 
 /** How closely a service names a file: by the longest path that it builds from, copies or mounts. -1 if it lacks it. */
 function rankClaim(service: LabService, path: string): number {
@@ -51,26 +43,26 @@ export function listOtherServiceFiles({ start, solution }: Layers, lab: Lab | nu
     .map(([path]) => path)
 }
 
-/** Returns a lesson's `editable`, and reports locks that cannot work. */
+/** [G80] Returns a lesson's `editable` and `locked`, and reports locks that cannot work. */
 export function readEditableFiles(
   { data, lineOf }: ParsedFrontmatter,
   layers: Layers,
   lab: Lab | null,
   problems: SourceProblem[],
-): string[] | undefined {
-  if (data === null) return undefined
+): Pick<Lesson, 'editable' | 'locked'> {
+  if (data === null) return {}
   const { locked = [], editable, sitting } = data
   const report = (at: [string, number?], message: string, help: string): void =>
     void problems.push({ file: 'lesson.md', line: lineOf(...(at as string[])), key: at[0], message, help })
-  if (sitting && (editable || data.locked)) {
+  if (sitting) {
     const key = editable ? 'editable' : 'locked'
-    report([key], 'a drill or an exam grades whatever is deployed', `Remove \`${key}\`.`)
-    return undefined
+    if (data[key]) report([key], 'a drill or an exam grades whatever is deployed', `Remove \`${key}\`.`)
+    return {}
   }
-  if (!opensWholeService(data)) {
-    const help = 'Write `editable: service`, or remove `locked`.'
+  if (editable === 'solution') {
+    const help = 'Remove either `editable` or `locked`.'
     if (data.locked) report(['locked'], 'every file that the solution leaves alone is locked already', help)
-    return undefined
+    return {}
   }
   const given = Object.keys(layers.start)
   for (const [i, entry] of locked.entries()) {
@@ -82,5 +74,6 @@ export function readEditableFiles(
       report(['locked', i], `locked names ${entry}, which the learner does not get`, help)
     }
   }
-  return listOtherServiceFiles(layers, lab).filter((path) => !locked.some((entry) => isLockedBy(path, entry)))
+  const open = listOtherServiceFiles(layers, lab).filter((path) => !locked.some((entry) => isLockedBy(path, entry)))
+  return { editable: open, ...(locked.length > 0 && { locked }) }
 }

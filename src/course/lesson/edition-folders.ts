@@ -3,8 +3,10 @@ import os from 'node:os'
 import path from 'node:path'
 import { toFileBytes, type Files } from '../../contract/files.ts'
 import { NumberedEditions } from './archive/numbered-editions.ts'
+import { LAST_EDITION_OF_1_1 } from './archive/restore.ts'
 import { digestOfFiles } from './archive/source-folders.ts'
 import { BUILT_IN } from './built-in.ts'
+import { inheritLocks } from './inherit-locks.ts'
 import { isFile, isFolder } from './lesson-folders.ts'
 import { renameWithRetry } from './rename-with-retry.ts'
 import { userCache } from './user-cache.ts'
@@ -22,12 +24,17 @@ export function folderInEdition(edition: number, id: string): string {
   const key = `${edition} ${id}`
   if (!folders.has(key)) {
     const editions = builtInEditions()
-    const root = editions.hasChanged(edition, id)
-      ? unpacked(editions.filesIn(edition, editions.foldersOf(edition, id)))
-      : BUILT_IN
+    const root = editions.hasChanged(edition, id) ? unpacked(readEdition(edition, id)) : BUILT_IN
     folders.set(key, path.join(root, 'lessons', id))
   }
   return folders.get(key)!
+}
+
+function readEdition(edition: number, id: string): Files {
+  const editions = builtInEditions()
+  const files = editions.filesIn(edition, editions.foldersOf(edition, id))
+  if (edition > LAST_EDITION_OF_1_1) return files
+  return inheritLocks(files, id, fs.readFileSync(path.join(BUILT_IN, 'lessons', id, 'lesson.md'), 'utf8'))
 }
 
 /** Whether a path lies in one of the folders that `folderInEdition` makes. */

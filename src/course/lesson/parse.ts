@@ -92,7 +92,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   if (front.data && template) checkOpen(front, Object.keys(start), problems)
   if (front.data) checkParts(front, { solution, checks }, problems)
   const { lab, problems: labProblems } = readLab(start)
-  const editable = readEditableFiles(front, { start, solution }, lab, following)
+  const counted = readEditableFiles(front, { start, solution }, lab, following)
   const conditions = {
     faults,
     requests,
@@ -156,7 +156,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     ...(milestone ? { milestone } : {}),
     ...(sitting ? { sitting } : {}),
     ...(guards ? { guards } : {}),
-    ...(editable ? { editable } : {}),
+    ...counted,
     ...(data.machinesDiffer === undefined ? {} : { machinesDiffer: data.machinesDiffer }),
   }
   return {

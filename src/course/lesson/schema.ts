@@ -226,11 +226,11 @@ export const frontmatterSchema = z.strictObject({
   editable: z
     .enum(['service', 'solution'])
     .optional()
-    .describe('Where edits count: in each whole service that the solution changes, or (by default) in its files'),
+    .describe('`solution` locks every file that the solution leaves alone. By default, the whole service counts'),
   locked: z
     .array(text)
     .optional()
-    .describe('Files and folders of those services in which edits do not count. It implies `editable: service`'),
+    .describe('Files and folders in which edits do not count, although the solution changes their service'),
   machinesDiffer: z
     .boolean()
     .optional()

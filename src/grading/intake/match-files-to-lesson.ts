@@ -93,9 +93,11 @@ function findWorkBesideStarter(
   lesson: LessonFiles,
 ): { file: string; name: string } | undefined {
   const asked = filesToEdit(lesson).filter((file) => placement.has(file))
-  const untouched = asked.filter((file) => isSameText(files[placement.get(file)!], lesson.start[file]))
+  const isUntouched = (file: string): boolean =>
+    !placement.has(file) || isSameText(files[placement.get(file)!], lesson.start[file])
+  const untouched = asked.filter(isUntouched)
   // Somebody who has edited the project may also have written new files that resemble its own.
-  const isAllUntouched = untouched.length === asked.length
+  const isAllUntouched = [...asked, ...(lesson.editable ?? [])].every(isUntouched)
   const mayReplace = (file: string, name: string): boolean =>
     targetByName(name, files, lesson) === file ||
     (isAllUntouched && (isArchiveName(name) || (!isDocument(name) && resembles(files[name], file, lesson))))

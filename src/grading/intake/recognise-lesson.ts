@@ -3,7 +3,10 @@ import type { Lesson } from '../../contract/lesson.ts'
 import { withoutBom } from '../../lib/without-bom.ts'
 
 /** What placing a submission needs to know of a lesson. */
-export type LessonFiles = Pick<Lesson, 'id' | 'title' | 'start' | 'solution' | 'checks' | 'sitting' | 'milestone'>
+export type LessonFiles = Pick<
+  Lesson,
+  'id' | 'title' | 'start' | 'solution' | 'editable' | 'checks' | 'sitting' | 'milestone'
+>
 
 /** The files that a lesson asks learners to change. Without a solution, that is all of them. */
 export const filesToEdit = ({ start, solution }: LessonFiles): string[] =>

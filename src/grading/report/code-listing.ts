@@ -1,8 +1,7 @@
 import { diffArrays } from 'diff'
 import { decodeFile } from '../../contract/decode-text.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
-import { gradedFiles } from '../../contract/learner-files.ts'
-import type { Lesson } from '../../contract/lesson.ts'
+import { gradedFiles, type Task } from '../../contract/learner-files.ts'
 import { plural } from '../../lib/plural.ts'
 import { isSameText, normaliseFileText } from '../intake/recognise-lesson.ts'
 import { isDocument } from '../intake/unused-inputs.ts'
@@ -30,10 +29,7 @@ const CONTEXT = 3
 /**
  * The graded files that a learner has changed or added, those of the solution first. `more`: how many are not listed.
  */
-export function buildCodeListings(
-  lesson: Pick<Lesson, 'start' | 'solution' | 'editable'>,
-  submitted: Files,
-): { listings: Listing[]; more: number } {
+export function buildCodeListings(lesson: Task, submitted: Files): { listings: Listing[]; more: number } {
   const files = Object.fromEntries(
     Object.entries(gradedFiles(lesson, submitted).files).map(([name, file]) => [
       name,

@@ -37,14 +37,17 @@ const ifAny = (count: number, what: string, outcome: string): string[] =>
   count === 0 ? [] : [`${outcome} (${plural(count, what)}).`]
 
 /** [SC130] One digest covers the checks and the files that count, so a change of the files hides one of the checks. */
-function describeChecks({ editable: before = [] }: SyllabusEntry, { editable: after = [] }: SyllabusEntry): string[] {
-  const [gained, lost] = [after.filter((one) => !before.includes(one)), before.filter((one) => !after.includes(one))]
-  if (gained.length + lost.length === 0) return ['Its checks have changed.']
-  return [
-    'Its grading has changed.',
-    ...(gained.length > 0 ? [`Learners’ edits now count in ${gained.join(', ')}.`] : []),
-    ...(lost.length > 0 ? [`Learners’ edits no longer count in ${lost.join(', ')}.`] : []),
+function describeChecks(old: SyllabusEntry, next: SyllabusEntry): string[] {
+  const name = (words: string, these: string[] = [], without: string[] = []): string[] => {
+    const files = these.filter((one) => !without.includes(one))
+    return files.length > 0 ? [`${words} ${files.join(', ')}.`] : []
+  }
+  const changes = [
+    ...name('Learners’ edits now count in', next.editable, old.editable),
+    ...name('Learners’ edits no longer count in', old.editable, [...(next.editable ?? []), ...(next.locked ?? [])]),
+    ...name('It now locks', next.locked, old.locked),
   ]
+  return changes.length === 0 ? ['Its checks have changed.'] : ['Its grading has changed.', ...changes]
 }
 
 const DEFAULTS = {

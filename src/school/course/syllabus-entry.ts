@@ -17,6 +17,7 @@ export interface SyllabusEntry {
   digest: string
   /** [G80] As in the lesson; absent if there are none. `checks` changes with them. */
   editable?: string[]
+  locked?: string[]
   /** What is wrong with the withheld checks. */
   failures: string[]
   /** The rules in grading.yaml, and what it says about learners, by the name that it gives them. */

@@ -12,8 +12,17 @@ export type Syllabus = ReadonlyMap<string, SyllabusEntry>
 const short = (value: unknown): string => digest(value).slice(0, 12)
 
 /** Unlike a lesson's own digest, this stays the same when Faultline is upgraded. */
-export const digestLessonChecks = ({ lesson: { checks, guards, sitting, editable }, seeds }: GradedLesson): string =>
-  short([checks, guards, seeds, sitting, ...(editable?.length ? [editable] : [])])
+export function digestLessonChecks({ lesson, seeds }: GradedLesson): string {
+  const { checks, guards, sitting, editable, locked } = lesson
+  return short([
+    checks,
+    guards,
+    seeds,
+    sitting,
+    ...(editable?.length ? [editable] : []),
+    ...(locked ? [{ locked }] : []),
+  ])
+}
 
 function findSecret(graded: GradedLesson): Pick<SyllabusEntry, 'secret'> {
   if (graded.lesson.sitting) return isOfficialExam(graded.lesson) ? { secret: 'tasks' } : {}
@@ -22,7 +31,7 @@ function findSecret(graded: GradedLesson): Pick<SyllabusEntry, 'secret'> {
 
 /** `proof`: for a lesson with withheld checks. */
 export function buildSyllabusEntry(graded: GradedLesson, rules: LessonPolicy, proof?: Proof): SyllabusEntry {
-  const { id, title, points, start, editable } = graded.lesson
+  const { id, title, points, start, editable, locked } = graded.lesson
   const { due, timeZone = null, late, penaltyPerDay, attempts, extensions, overrides, seeds = {}, scheme } = rules
   return {
     id,
@@ -31,6 +40,7 @@ export function buildSyllabusEntry(graded: GradedLesson, rules: LessonPolicy, pr
     checks: digestLessonChecks(graded),
     starter: short(start),
     ...(editable?.length && { editable }),
+    ...(locked && { locked }),
     digest: proof?.isTransient ? '' : graded.digest,
     failures: proof?.failures ?? [],
     policy: {

@@ -54,8 +54,8 @@ export function gradedEdition(
   const { course } = school
   const [world, ofCourse] = [findWorldLesson(school, built)?.world ?? null, courseDigest(course)]
   const variants = built.variants.map(({ lesson, mistakes }): GradedLesson => {
-    const { start, solution, checks, points, guards, editable } = lesson
-    const task = [start, solution, ...(editable ? [editable] : [])]
+    const { start, solution, checks, points, guards, editable, locked } = lesson
+    const task = [start, solution, ...(editable ? [editable] : []), ...(locked ? [{ locked }] : [])]
     const seeds = [...new Set([...lesson.seeds, ...course.withheld.seeds])]
     return {
       lesson: placeLessonInCourse(school, withEngineOf1_1(lesson), position),

@@ -5,7 +5,8 @@ import type { Edition } from '../../../src/contract/edition.ts'
 import { hashContent } from '../../../src/course/lesson/archive/contents.ts'
 import { listBuiltInEditions } from '../../../src/course/lesson/archive/history.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../../src/course/lesson/course.ts'
-import { builtInEditions } from '../../../src/course/lesson/edition-folders.ts'
+import { builtInEditions, folderInEdition } from '../../../src/course/lesson/edition-folders.ts'
+import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { formatUpdateCommands } from '../../../src/grading/editions/update-commands.ts'
 import { planUpdates } from '../../../src/grading/editions/update.ts'
 
@@ -52,4 +53,13 @@ it('[D20] a course knows a built-in lesson’s starters only up to its own editi
   const counts = [1, 2, 3].map((upTo) => listBuiltInEditions('01-rest-apis/01-first-endpoint', upTo).length)
   expect(counts[0]).toBeLessThan(counts[2]!)
   expect(counts).toEqual(counts.toSorted())
+})
+
+it.each([1, 3])('[G80] in edition %i, the whole service counts too, with the locks of today', async (edition) => {
+  const load = async (id: string) => (await loadLesson(folderInEdition(edition, id))).lesson
+  expect((await load('02-one-to-many/10-cache')).editable).toContain('orders/catalogue.py')
+  expect(await load('02-one-to-many/05-blocking-the-loop')).toMatchObject({
+    editable: [],
+    locked: ['orders/Dockerfile', 'orders/printer.py'],
+  })
 })

@@ -84,7 +84,8 @@ describe('[D42] `faultline archive` in a course of one’s own', () => {
 
   it.each([
     ['lesson.md', 'points:', 'machinesDiffer: false\npoints:'],
-    ['lesson.md', 'points:', 'editable: service\npoints:'],
+    ['lesson.md', 'points:', 'editable: solution\npoints:'],
+    ['lesson.md', 'points:', 'locked: [greeter/words.py]\npoints:'],
     ['lesson.md', 'points: 3', 'points: 4'],
     ['world.ts', 'old', 'new'],
   ])('starts an edition when %s has %s replaced by %j', async (name, from, to) => {

@@ -1,26 +1,18 @@
-import { withEditable } from '../../../authoring/editing/edit-text.ts'
-import { getFileText } from '../../../contract/files.ts'
-import { listOtherServiceFiles } from '../../../course/lesson/editable-files.ts'
+import { withLocked } from '../../../authoring/editing/edit-text.ts'
+import { isLockedBy } from '../../../contract/locked-files.ts'
 import { readFrontmatter } from '../../../course/lesson/frontmatter.ts'
-import type { OpenDraft } from './open-draft.ts'
-import type { ParsedDraft } from './read-draft.ts'
 
-const textOf = ({ files }: OpenDraft): string => getFileText(files.getState().files, 'lesson.md') ?? ''
-
-/** The files that the author can lock or leave to learners. */
-export const listLockableFiles = ({ loaded }: ParsedDraft): string[] => listOtherServiceFiles(loaded.lesson, loaded.lab)
-
-/** The same, but none once the lesson says where edits count. */
-export function listUndecidedFiles(reading: ParsedDraft): string[] {
-  const { data } = readFrontmatter(getFileText(reading.draft, 'lesson.md') ?? '', 'lesson.md', [])
-  return data === null || data.editable || data.locked ? [] : listLockableFiles(reading)
+/** What a lesson.md locks, or null if it cannot be read. `lockable`: the service's files that the solution leaves alone. */
+export function readLocks(text: string, lockable: readonly string[]): readonly string[] | null {
+  const { data } = readFrontmatter(text, 'lesson.md', [])
+  return data && (data.editable === 'solution' ? lockable : (data.locked ?? []))
 }
 
-/** [AU20] Lets learners change their whole service, apart from the `locked` files. */
-export function openService(draft: OpenDraft, locked: readonly string[] = []): void {
-  draft.write({ 'lesson.md': withEditable(textOf(draft), 'service', locked) })
-}
-
-export function limitToSolution(draft: OpenDraft): void {
-  draft.write({ 'lesson.md': withEditable(textOf(draft), 'solution') })
+/** [AU20] Returns the lesson.md with one file locked or unlocked. The other files of a locked folder stay locked. */
+export function toggleLock(text: string, lockable: readonly string[], path: string): string {
+  const locks = readLocks(text, lockable) ?? []
+  if (!locks.some((entry) => isLockedBy(path, entry))) return withLocked(text, [...locks, path])
+  const without = (entry: string): string[] =>
+    isLockedBy(path, entry) ? lockable.filter((one) => one !== path && isLockedBy(one, entry)) : [entry]
+  return withLocked(text, locks.flatMap(without))
 }

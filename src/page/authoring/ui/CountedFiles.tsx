@@ -1,9 +1,9 @@
 import { useStore } from 'zustand/react'
 import { getFileText } from '../../../contract/files.ts'
-import { isLockedBy, opensWholeService } from '../../../course/lesson/editable-files.ts'
-import { readFrontmatter } from '../../../course/lesson/frontmatter.ts'
+import { isLockedBy } from '../../../contract/locked-files.ts'
+import { listOtherServiceFiles } from '../../../course/lesson/editable-files.ts'
 import { canEdit, useWorkspace } from '../../stores/index.ts'
-import { limitToSolution, listLockableFiles, openService } from '../stores/counted-files.ts'
+import { readLocks, toggleLock } from '../stores/counted-files.ts'
 import { useDraft, useDraftState } from './context.ts'
 import section from '../../ui/breaks/Breaks.module.css'
 import styles from './Dialogs.module.css'
@@ -14,31 +14,19 @@ export function CountedFiles() {
   const reading = useDraftState((state) => state.reading)
   // A reading lags behind the text, and a box has to follow its click at once.
   const text = useStore(draft.files, ({ files }) => getFileText(files, 'lesson.md') ?? '')
-  const front = readFrontmatter(text, 'lesson.md', []).data
-  const isDisabled = !useWorkspace(({ hold }) => canEdit(hold)) || front === null
+  const others = listOtherServiceFiles(reading.loaded.lesson, reading.loaded.lab)
+  const locks = readLocks(text, others)
+  const isDisabled = !useWorkspace(({ hold }) => canEdit(hold)) || locks === null
   const { solution, sitting } = reading.loaded.lesson
   if (sitting) return null
-  const isWhole = front !== null && opensWholeService(front)
-  const others = listLockableFiles(reading)
-  const locked = others.filter((path) => front?.locked?.some((entry) => isLockedBy(path, entry)))
-  const toggle = (path: string) =>
-    openService(draft, locked.includes(path) ? locked.filter((one) => one !== path) : [...locked, path])
+  const toggle = (path: string) => draft.write({ 'lesson.md': toggleLock(text, others, path) })
   return (
     <section className={section.section} aria-labelledby="counted">
       <h2 id="counted">Files that count</h2>
       <p className={section.soft}>
-        Learners’ edits count in the ticked files, and in files that they add beside them. Lock any file that your
-        checks rely on. Other services, lists of packages and the lab’s set-up stay as you wrote them.
+        Learners’ edits count in the ticked files, and in files that they add beside them. Untick any file that your
+        checks rely on, to lock it. Other services, lists of packages and the lab’s set-up stay as you wrote them.
       </p>
-      <label className={styles.option}>
-        <input
-          type="checkbox"
-          checked={isWhole}
-          disabled={isDisabled}
-          onChange={() => (isWhole ? limitToSolution(draft) : openService(draft))}
-        />
-        Learners may change the whole service that they work on
-      </label>
       {Object.keys(solution).map((path) => (
         <label key={path} className={styles.option}>
           <input type="checkbox" checked disabled />
@@ -48,10 +36,10 @@ export function CountedFiles() {
         </label>
       ))}
       {others.map((path) => {
-        const counts = isWhole && !locked.includes(path)
+        const counts = !locks?.some((entry) => isLockedBy(path, entry))
         return (
           <label key={path} className={styles.option}>
-            <input type="checkbox" checked={counts} disabled={isDisabled || !isWhole} onChange={() => toggle(path)} />
+            <input type="checkbox" checked={counts} disabled={isDisabled} onChange={() => toggle(path)} />
             <span>
               <code>{path}</code> {!counts && <span className={section.soft}>Locked.</span>}
             </span>

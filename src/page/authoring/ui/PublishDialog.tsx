@@ -14,7 +14,6 @@ import { Dialog } from '../../ui/design/Dialog.tsx'
 import { Button, InlineCode, plainToast } from '../../ui/design/index.ts'
 import { TextField } from '../../ui/panels/parts/fields.tsx'
 import { buildShareUrl } from '../../ui/share/copy-link.ts'
-import { limitToSolution, listUndecidedFiles, openService } from '../stores/counted-files.ts'
 import { isProved } from '../stores/proof.ts'
 import { useDraft, useDraftState } from './context.ts'
 import { downloadDraft, saveZip } from './download.ts'
@@ -32,12 +31,6 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
   const status = useStore(draft.proof, (proof) => (isSound && isProved(proof) ? 'proved' : proof.status))
   const { published = [], upload } = readDraftNote(files)
   const present = () => draft.files.getState().files
-  const undecided = listUndecidedFiles(useDraftState(({ reading }) => reading))
-  const decide = (isWhole: boolean): LessonFolder => {
-    if (isWhole) openService(draft)
-    else limitToSolution(draft)
-    return draftToFolder(present())
-  }
   return (
     <Dialog title="Publish" isOpen onClose={onClose} size="md">
       <div className={styles.form}>
@@ -60,8 +53,6 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
                 folder={folder}
                 published={published}
                 ownUpload={upload}
-                undecided={undecided}
-                onDecide={decide}
                 onUploaded={(id) => void draft.write(withNote(present(), { upload: id }))}
                 onPublished={(edition) => void draft.write(continueEdition(present(), edition))}
               />

@@ -19,7 +19,7 @@ export default function NotCounted() {
       title="You can try things out here. The checks use the lesson’s own version of this file."
     >
       <Lock aria-hidden="true" />
-      Edits here do not count
+      Locked: edits here do not count
     </span>
   )
 }

@@ -4,7 +4,6 @@ import type { LessonFolder, PublishedEdition } from '../../../../contract/lesson
 import type { ClassLessons, Upload } from '../../../../contract/school-lessons.ts'
 import { SchoolError } from '../../../stores/school/client.ts'
 import { Button } from '../../design/index.ts'
-import { Tick } from '../account/fields.tsx'
 import { Form } from '../parts.tsx'
 import { useResource } from '../use-resource.ts'
 import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
@@ -20,10 +19,6 @@ interface PublishProps {
   published: readonly PublishedEdition[]
   /** The last upload that was made from the draft. */
   ownUpload: string | undefined
-  /** [G80] The files in which edits would count with the whole service, if the lesson does not say whether they do. */
-  undecided: readonly string[]
-  /** Writes the choice into the draft, and returns that. */
-  onDecide(this: void, isWhole: boolean): LessonFolder
   onUploaded(id: string): void
   onPublished(published: PublishedEdition): void
 }
@@ -66,7 +61,7 @@ export default function PublishLesson(props: PublishProps) {
 }
 
 function ToClass(props: PublishProps & { classId: string; name: string }) {
-  const { folder, published, ownUpload, undecided, onDecide, onUploaded, onPublished, classId, name } = props
+  const { folder, published, ownUpload, onUploaded, onPublished, classId, name } = props
   const school = useSchool()
   const path = `/api/classes/${classId}`
   const { data: list, problem, reload } = useResource<ClassLessons>(`${path}/lessons`)
@@ -88,19 +83,13 @@ function ToClass(props: PublishProps & { classId: string; name: string }) {
     onUploaded(made.id)
     setUpload(made)
   }
-  const send = (base: number | null, sent = folder) =>
-    school
-      .request<Upload>('POST', `${path}/uploads`, { folder: sent, basedOn: base })
-      .then(follow, (error: unknown) => {
-        if (!(error instanceof SchoolError) || error.status !== 409) throw error
-        reload()
-      })
+  const send = (base: number | null) =>
+    school.request<Upload>('POST', `${path}/uploads`, { folder, basedOn: base }).then(follow, (error: unknown) => {
+      if (!(error instanceof SchoolError) || error.status !== 409) throw error
+      reload()
+    })
   if (current !== undefined && current.edition !== basedOn)
     return <Conflict classId={classId} current={current} isNew={basedOn === null} onReplace={send} />
-  // A lesson that the class has already keeps its rule.
-  const isAsked = current === undefined && undecided.length > 0
-  const prove = ({ whole }: Record<string, string>) =>
-    send(current ? basedOn : null, isAsked ? onDecide(whole !== undefined) : folder)
   const waiting = list.uploads.find(({ lesson }) => lesson === folder.id)
   return (
     <>
@@ -117,16 +106,7 @@ function ToClass(props: PublishProps & { classId: string; name: string }) {
           </Button>
         </p>
       )}
-      <Form button="Prove it in the school" isPrimary onSubmit={prove}>
-        {isAsked && (
-          <Tick
-            name="whole"
-            label="Learners may change the whole service that they work on"
-            hint={`Their edits then also count in ${undecided.join(', ')}. You can lock single files under Tools.`}
-            defaultChecked
-          />
-        )}
-      </Form>
+      <Form button="Prove it in the school" isPrimary onSubmit={() => send(current ? basedOn : null)} />
     </>
   )
 }
