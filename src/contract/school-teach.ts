@@ -1,6 +1,7 @@
 import type { FileEdits } from './files.ts'
 import type { CheckResult } from './grade.ts'
 import type { ExplainedTotal, Total } from './scheme.ts'
+import type { ActionInHistory } from './school-actions.ts'
 import type { GradeQuestion, LessonStanding, Role } from './school.ts'
 
 /** What a school tells a class's instructors, and what it says about certificates. Times are in ms since 1970. */
@@ -310,7 +311,7 @@ export interface Regrade {
  * `correction`: an upgrade of Faultline has corrected a grade. `course`: the course or grading.yaml has changed.
  * `lesson`: an instructor has changed the class's lessons.
  */
-export type EventKind = 'correction' | 'course' | 'lesson' | 'regrade' | 'member' | 'class' | 'exam' | 'mark'
+export type EventKind = 'correction' | 'course' | 'lesson' | 'regrade' | 'member' | 'class' | 'exam' | 'mark' | 'undo'
 
 /** A fact from which grades follow. `at` and `by` are null where the school did not record them, or nobody acted. */
 export type HistoryEntry = {
@@ -319,6 +320,8 @@ export type HistoryEntry = {
   reason: string
   learner: Person | null
   lesson: string | null
+  /** Null unless an action in this class has added the entry. */
+  action: ActionInHistory | null
 } & (
   | { kind: 'policy'; policy: Policy | null }
   | { kind: 'decision'; decision: Decision; removesPoints?: true }

@@ -1,4 +1,5 @@
 import { ACCOUNT_ROUTES } from './accounts/routes.ts'
+import { UNDO_ROUTE } from './actions/undo.ts'
 import { BADGE_ROUTES } from './badges/routes.ts'
 import { CLASS_ROUTES } from './classes/routes.ts'
 import { DEFENCE_ROUTES } from './defences/routes.ts'
@@ -23,6 +24,7 @@ export const ROUTES: readonly Route[] = [
   ...SUBMISSION_ROUTES,
   ...LEARNER_ROUTES,
   ...TEACHING_ROUTES,
+  UNDO_ROUTE,
   ...MARKING_ROUTES,
   GROUP_ROUTE,
   MOVE_ROUTE,

@@ -22,9 +22,15 @@ export async function cloneDatabase(
   return { folder }
 }
 
-/** Covers the migrations, the queues, and the versions of PGlite and pg-boss. */
+/** Covers the migrations, the triggers, the queues, and the versions of PGlite and pg-boss. */
 function keyOfSources(): string {
-  const files = ['src/school/pg-boss.ts', 'tests/school/template.ts', 'package-lock.json']
+  const files = [
+    'src/school/actions/catalogue.ts',
+    'src/school/actions/triggers.ts',
+    'src/school/pg-boss.ts',
+    'tests/school/template.ts',
+    'package-lock.json',
+  ]
   const hashes = files.map((name) => sha256File(path.join(ROOT, name)))
   return sha256([hashFolder(path.join(ROOT, 'src/school/database')), ...hashes].join()).slice(0, 16)
 }

@@ -15,8 +15,8 @@ export const byName = (a: Person, b: Person): number => compare(a.name, b.name) 
 
 export const toPerson = ({ id, name }: Person): Person => ({ id, name })
 
-/** In the order of their names. */
-export async function listClassMembers(db: Db, classId: string): Promise<Learner[]> {
+/** In the order of their names. With `users`, only those. */
+export async function listClassMembers(db: Db, classId: string, users?: readonly string[]): Promise<Learner[]> {
   const members = db
     .selectFrom('members')
     .innerJoin('users', 'users.id', 'members.user_id')
@@ -36,6 +36,7 @@ export async function listClassMembers(db: Db, classId: string): Promise<Learner
     ])
     .select(['entry.id as entry_id', 'entry.name as entry_name', 'student_number', 'email', 'is_from_platform'])
     .where('members.class_id', '=', classId)
+    .$if(users !== undefined, (all) => all.where(sql<boolean>`members.user_id = any(${users}::uuid[])`))
   return (await fetchRowsAsJson(db, members))
     .map(({ id, name, role, entry_id, ...row }) => ({
       id,
@@ -61,8 +62,8 @@ export async function listClassMembers(db: Db, classId: string): Promise<Learner
     .sort(byName)
 }
 
-export const listClassLearners = async (db: Db, classId: string): Promise<Learner[]> =>
-  (await listClassMembers(db, classId)).filter(({ role }) => role === 'learner')
+export const listClassLearners = async (db: Db, classId: string, users?: readonly string[]): Promise<Learner[]> =>
+  (await listClassMembers(db, classId, users)).filter(({ role }) => role === 'learner')
 
 /** Their submissions and grades stay. Returns the role that they had, if any. `db` is a transaction. */
 export async function unenrol(

@@ -1,6 +1,8 @@
 import * as z from 'zod/mini'
 import type { Invitation } from '../../contract/school.ts'
 import { loadAccount } from '../accounts/sessions.ts'
+import { action } from '../actions/action.ts'
+import { recordEvents } from '../grades/events.ts'
 import { nameField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
 import {
@@ -17,7 +19,7 @@ import { ARCHIVE_ROUTE } from './archive.ts'
 import { copyRules } from './copy.ts'
 import { listClassMembers } from './learners.ts'
 import { selectImportedEntries } from './roster.ts'
-import { toSettingsColumns, loadClassSettings } from './settings.ts'
+import { describeSettings, toSettingsColumns, loadClassSettings } from './settings.ts'
 
 /** A setting that is left out stays as it is. */
 const flag = z.optional(z.boolean())
@@ -66,10 +68,11 @@ export const CLASS_ROUTES = [
         .returning('id')
         .executeTakeFirstOrThrow(),
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class',
     access: 'instructor',
+    what: 'change of settings',
     body: z.object({
       name: nameField,
       isOpen: z.boolean(),
@@ -77,11 +80,15 @@ export const CLASS_ROUTES = [
       handsInOnPass: flag,
       holdsCertificate: flag,
     }),
-    async handle({ school: { db }, inClass: { id }, body }) {
-      const settings = { ...(await loadClassSettings(db, id)), ...body } as ClassSettings
+    async act({ school, inClass: { id }, caller, body }, db) {
+      const present = await loadClassSettings(db, id)
+      const settings = { ...present, ...body } as ClassSettings
       if (body.isRosterOnly && (await selectImportedEntries(db, id).limit(1).execute()).length === 0)
         throw new HttpError(409, 'This class has no roster yet, so nobody could join. Import one first.')
       await db.updateTable('classes').set(toSettingsColumns(settings)).where('id', '=', id).execute()
+      const text = describeSettings(present, settings)
+      if (text !== '')
+        await recordEvents(db, school.now(), [{ class_id: id, kind: 'class', text, author_id: caller.id }])
     },
   }),
   ARCHIVE_ROUTE,

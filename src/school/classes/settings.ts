@@ -16,3 +16,21 @@ export const toSettingsColumns = ({ name, isOpen, isRosterOnly, handsInOnPass, h
   hands_in_on_pass: handsInOnPass,
   holds_certificate: holdsCertificate,
 })
+
+const SENTENCES: { [Key in keyof ClassSettings]: (settings: ClassSettings) => string } = {
+  name: ({ name }) => `The class is called “${name}”.`,
+  isOpen: ({ isOpen }) => (isOpen ? 'The sign-in page offers the class.' : 'Joining needs an invitation.'),
+  isRosterOnly: ({ isRosterOnly }) =>
+    isRosterOnly ? 'Only those on the roster can join.' : 'Those who are not on the roster can join too.',
+  handsInOnPass: ({ handsInOnPass }) =>
+    handsInOnPass ? 'Work is handed in as soon as it passes.' : 'Learners hand in their work themselves.',
+  holdsCertificate: ({ holdsCertificate }) =>
+    `The certificate for the course is ${holdsCertificate ? 'held back' : 'released'}.`,
+}
+
+/** Says what has changed; '' if nothing has. */
+export const describeSettings = (before: ClassSettings, after: ClassSettings): string =>
+  (Object.keys(SENTENCES) as (keyof ClassSettings)[])
+    .filter((key) => before[key] !== after[key])
+    .map((key) => SENTENCES[key](after))
+    .join(' ')

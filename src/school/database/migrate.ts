@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import { attachTriggers } from '../actions/triggers.ts'
 import { lock } from './lock.ts'
 import { ACCOUNTS_AND_GRADES } from './migrations/001-accounts-and-grades.ts'
 import { SAVED_WORK } from './migrations/002-saved-work.ts'
@@ -21,6 +22,7 @@ import { DEFENCES } from './migrations/018-defences.ts'
 import { PENDING_UPGRADES } from './migrations/019-pending-upgrades.ts'
 import { PLATFORM_RESULTS } from './migrations/020-platform-results.ts'
 import { SAFE_DEFAULTS } from './migrations/021-safe-defaults.ts'
+import { ACTIONS } from './migrations/024-actions.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
 import { HEALTH } from './migrations/008-operations.ts'
@@ -48,11 +50,12 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '019-pending-upgrades': PENDING_UPGRADES,
   '020-platform-results': PLATFORM_RESULTS,
   '021-safe-defaults': SAFE_DEFAULTS,
+  '024-actions': ACTIONS,
 }
 
 export const isKnownMigration = (name: string): boolean => Object.hasOwn(MIGRATIONS, name)
 
-const LATEST = Object.keys(MIGRATIONS).at(-1)!
+export const LATEST_MIGRATION = Object.keys(MIGRATIONS).at(-1)!
 
 /** Null if the database is empty. This changes nothing in it. */
 async function findLastMigration(db: Db): Promise<string | null> {
@@ -60,9 +63,10 @@ async function findLastMigration(db: Db): Promise<string | null> {
   return last?.rows[0]?.name ?? null
 }
 
-export const isUpToDate = async (db: Db): Promise<boolean> => (await findLastMigration(db)) === LATEST
+export const isUpToDate = async (db: Db): Promise<boolean> => (await findLastMigration(db)) === LATEST_MIGRATION
 
-export const isOfEarlierVersion = async (db: Db): Promise<boolean> => ((await findLastMigration(db)) ?? LATEST) < LATEST
+export const isOfEarlierVersion = async (db: Db): Promise<boolean> =>
+  ((await findLastMigration(db)) ?? LATEST_MIGRATION) < LATEST_MIGRATION
 
 /** [SC67] Brings the schema up to date, or up to `last`, in one transaction. Processes that start together take turns. */
 export async function migrate(db: Db, last?: string): Promise<void> {
@@ -88,9 +92,10 @@ async function runPending(db: Db, last: string | undefined): Promise<void> {
     throw new UsageError(
       'a newer Faultline has upgraded this database. Run that version, or restore a backup from before the upgrade.',
     )
-  for (const [name, statements] of Object.entries(MIGRATIONS)) {
-    if (done.includes(name) || (last !== undefined && name > last)) continue
+  const pending = Object.entries(MIGRATIONS).filter(([name]) => !done.includes(name) && name <= (last ?? name))
+  for (const [name, statements] of pending) {
     for (const statement of statements) await sql.raw(statement).execute(db)
     await sql`insert into kysely_migration values (${name}, to_json(clock_timestamp()) #>> '{}')`.execute(db)
   }
+  if (pending.length > 0 && (last ?? LATEST_MIGRATION) === LATEST_MIGRATION) await attachTriggers(db)
 }

@@ -3,6 +3,7 @@ import type { Files } from '../../contract/files.ts'
 import type { Accommodation } from '../../contract/school-teach.ts'
 import type { Role } from '../../contract/school.ts'
 import type { AccountTables } from '../accounts/tables.ts'
+import type { ActionTables } from '../actions/tables.ts'
 import type { BadgeTables } from '../badges/tables.ts'
 import type { DefenceTables } from '../defences/tables.ts'
 import type { ExamTables } from '../exams/tables.ts'
@@ -18,6 +19,7 @@ import type { GradeTables, ResultColumns } from '../grades/tables.ts'
 export interface Tables
   extends
     AccountTables,
+    ActionTables,
     GradeTables,
     TeachingTables,
     ExamTables,

@@ -2,6 +2,7 @@ import * as z from 'zod/mini'
 import { answerSchema, type Answer } from '../../contract/defence.ts'
 import { MAX_TERMS } from '../../contract/school-defences.ts'
 import type { Code } from '../../contract/school-teach.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
 import { reopeningSchema } from '../exams/reopen.ts'
 import { timeField, timeZoneField } from '../http/fields.ts'
@@ -20,7 +21,7 @@ import { discardDraw, refreshDraws } from './refresh-draws.ts'
 import { reopenDefence } from './reopen.ts'
 import { loadResult, requestReplay } from './result.ts'
 import { listDefenceRolls } from './roll.ts'
-import { cancelDefence, requireDefenceParam, scheduleDefence } from './schedule.ts'
+import { cancelDefence, drawScheduled, requireDefenceParam, scheduleDefence } from './schedule.ts'
 import type { SittingRow } from './tables.ts'
 
 const DEFENCE = '/api/classes/:class/defences/:part/:name'
@@ -44,10 +45,11 @@ function onSitting<T>(
 /** Defences that the school draws, times and marks. */
 export const DEFENCE_ROUTES = [
   route({ method: 'GET', path: '/api/classes/:class/defences', access: 'staff', handle: listDefenceRolls }),
-  route({
+  action({
     method: 'PUT',
     path: DEFENCE,
     access: 'instructor',
+    what: 'scheduling of a defence',
     body: z.object({
       minutes: countField('minutes'),
       challenges: countField('challenges'),
@@ -55,9 +57,16 @@ export const DEFENCE_ROUTES = [
       due: timeField,
       timeZone: timeZoneField,
     }),
-    handle: scheduleDefence,
+    act: scheduleDefence,
+    afterwards: drawScheduled,
   }),
-  route({ method: 'DELETE', path: DEFENCE, access: 'instructor', handle: cancelDefence }),
+  action({
+    method: 'DELETE',
+    path: DEFENCE,
+    access: 'instructor',
+    what: 'cancelling of a defence',
+    act: cancelDefence,
+  }),
   route({
     method: 'PUT',
     path: `${DEFENCE}/code`,

@@ -70,9 +70,19 @@ export class LearnerCache<T> {
     for (const entry of entries) known.set(entry.user, entry)
   }
 
+  /** Lets a transaction begin with what is known. What it reads stays its own, because it may be rolled back. */
+  lend(db: Db, transaction: Db, classId: string): void {
+    const classes = this.#classesOf(transaction)
+    classes.set(classId, { known: new Map(this.#classesOf(db).get(classId)?.known), reading: undefined })
+  }
+
+  #classesOf(db: Db): Map<string, CachedClass<T>> {
+    return this.#schools.get(db) ?? this.#schools.set(db, new Map()).get(db)!
+  }
+
   /** Makes a class the last to be forgotten, with room for so many learners. */
   #use(db: Db, classId: string, learners: number): CachedClass<T> {
-    const classes = this.#schools.get(db) ?? this.#schools.set(db, new Map()).get(db)!
+    const classes = this.#classesOf(db)
     const cached = classes.get(classId) ?? { known: new Map(), reading: undefined }
     classes.delete(classId)
     forgetOldest(classes, MAX_CACHED_LEARNERS - learners)

@@ -33,6 +33,8 @@ interface Logged {
   at: Date | null
   author_id: string | null
   reason: Generated<string>
+  /** The database fills it in. Undoing that action takes a rule or a decision out of its log. */
+  action_id: Generated<string | null>
 }
 
 export interface GradeTables {

@@ -7,7 +7,7 @@ import { schoolAtRevision } from '../lessons/class-view.ts'
 import { LIMITS } from '../limits.ts'
 import { isProbe } from '../ops/routes.ts'
 import type { School } from '../school.ts'
-import { authoriseCaller } from './authorisation.ts'
+import { ARCHIVED, authoriseCaller } from './authorisation.ts'
 import { notFound, HttpError, type Call, type Route } from './route.ts'
 import { createRateLimit } from './rate-limit.ts'
 
@@ -19,8 +19,6 @@ interface Environment {
 }
 
 export type App = Hono<Environment>
-
-const ARCHIVED = 'This class is archived, so nothing in it can change. An instructor can bring it back, under Settings.'
 
 /** Is told of each response. */
 export type Observer = (one: { method: string; route: string; status: number; ms: number }) => void
@@ -82,7 +80,8 @@ export function createApp(school: School, origin: string, routes: readonly Route
 }
 
 async function bodyOf(c: Context, schema: NonNullable<Route['body']>): Promise<unknown> {
-  const json: unknown = await c.req.json().catch(() => {
+  const json: unknown = await c.req.json().catch(async () => {
+    if ((await c.req.text().catch(() => null)) === '' && schema.safeParse(undefined).success) return undefined
     throw new HttpError(400, 'The request’s body is not JSON.')
   })
   const { data, error } = schema.safeParse(json)

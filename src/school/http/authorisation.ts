@@ -2,6 +2,9 @@ import type { Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { requireUuid, notFound, HttpError, type Access, type Caller } from './route.ts'
 
+export const ARCHIVED =
+  'This class is archived, so nothing in it can change. An instructor can bring it back, under Settings.'
+
 /** `revision`: that of the class's lessons. Every request needs it, so it shares a query with the role. */
 interface Membership {
   role: Role

@@ -41,7 +41,9 @@ export interface Route<Who extends Access = Access, Body = unknown> {
   access: Who
   /** [SC125] It changes no work, grade, rule or member. An archived class refuses every other route but a GET. */
   worksWhenArchived?: true
-  /** The schema of the JSON body. Without one, the body is left in `request`. */
+  /** [SC144] It has a preview, and can be undone. Only `action` and the undo itself set this. */
+  isAction?: true
+  /** The schema of the JSON body, which may be empty if that has a default. Without one, the body is left in `request`. */
   body?: z.ZodMiniType<Body>
   /** The most bytes in the body, if that is more than usual. */
   limit?: number
@@ -63,9 +65,11 @@ export class HttpError extends Error {
   }
 }
 
+export const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
+
 /** Returns an id from a path. PostgreSQL would answer anything but a UUID with an error. */
 export function requireUuid(text: string | undefined, what: string): string {
-  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(text ?? '')) throw notFound(what)
+  if (!UUID.test(text ?? '')) throw notFound(what)
   return text!
 }
 

@@ -27,6 +27,8 @@ const KEPT = new Set([
   'oidc_identities',
   'lti_identities',
   'lti_scores',
+  'action_rows',
+  'action_learners',
 ])
 
 /** The classes whose grades rest on something that this user has handed in, or that was decided about or by them. */
@@ -82,6 +84,11 @@ async function deleteAccount(school: School, db: Db, user: string): Promise<void
   for (const { name } of await personalTables(db))
     if (!KEPT.has(name)) await sql`delete from ${sql.id(name)} where user_id = ${user}`.execute(db)
   await db.deleteFrom('defence_sittings').where('user_id', '=', user).where('begun_at', 'is', null).execute()
+  // [SC151] No undo may bring back what is erased here.
+  await sql`delete from action_rows using actions where actions.id = action_id and user_id = ${user}
+    and (table_name <> all(${[...KEPT]}::text[]) or not array[class_id, other_class_id] && ${keeping}::uuid[])`.execute(
+    db,
+  )
   await db.deleteFrom('class_events').where(isElsewhere).execute()
   await db.deleteFrom('members').where(isElsewhere).execute()
   await db.deleteFrom('former_learners').where(isElsewhere).execute()

@@ -10,8 +10,13 @@ const SECRET = /(^|_)(hash|secret|token|key|challenge|nonce|seed)s?(_|$)/
 /** Rows are read a few at a time, because each may hold a whole submission. */
 const PAGE = 25
 
-/** [DF28] Until a defence begins, its row has nothing of theirs, and would tell which of their hand-ins counts. */
-const OWN_ROWS: Record<string, RawBuilder<unknown>> = { defence_sittings: sql`begun_at is not null` }
+const OWN_ROWS: Record<string, RawBuilder<unknown>> = {
+  // [DF28] Until a defence begins, its row has nothing of theirs, and would tell which of their hand-ins counts.
+  defence_sittings: sql`begun_at is not null`,
+  // [SC151] These serve only to undo an action, and would tell held results. `class_events` says what was done.
+  action_rows: sql`false`,
+  action_learners: sql`false`,
+}
 
 type Row = Record<string, unknown>
 

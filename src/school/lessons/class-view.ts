@@ -87,8 +87,9 @@ export async function findGradedLesson(
 }
 
 async function viewOf(whole: School, classId: string, revision: string, db: Db): Promise<View> {
-  const views = mapIn(schools, whole.db)
-  let view = views.get(classId)
+  const views = mapIn(schools, db)
+  // A transaction begins with the school's view. What it reads stays its own, because it may be rolled back.
+  let view = views.get(classId) ?? schools.get(whole.db)?.get(classId)
   if (view?.revision !== revision || view.from.course !== whole.course || view.from.syllabus !== whole.syllabus) {
     const [pending, known] = [mapIn(reading, db), view?.lessons ?? []]
     // A transaction has a map of its own: on the embedded database, it would wait for ever for another request's query.

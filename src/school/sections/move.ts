@@ -7,7 +7,6 @@ import { loadClassSettings } from '../classes/settings.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { settleDefences } from '../defences/end.ts'
-import { selectRunningDefences } from '../defences/sittings.ts'
 import { settleAllSittings } from '../exams/end-sitting.ts'
 import { factsChanged, learnersChanged } from '../grades/changes.ts'
 import { tryOut } from '../grades/effects.ts'
@@ -21,6 +20,7 @@ import { describeMove, readLearnerState } from './move-effect.ts'
 import { moveMarks } from './move-marks.ts'
 import { moveMembership } from './move-membership.ts'
 import { moveRecords, type Move } from './move-records.ts'
+import { refuseWhileSitting } from './running-sittings.ts'
 
 const moveSchema = z.object({ to: z.string(), reason: reasonField, isPreview: z._default(z.boolean(), false) })
 
@@ -31,17 +31,7 @@ async function refuseUnlessMovable(db: Db, { user, from, to }: Move, target: str
   if (roleIn(from) !== 'learner' && !(await former.executeTakeFirst())) throw notFound('learner')
   if ((roleIn(to) ?? 'learner') !== 'learner')
     throw new HttpError(409, `They are on the staff of “${target}”, so they can have no grades there.`)
-  const running = db
-    .selectFrom('sittings')
-    .select('id')
-    .where('user_id', '=', user)
-    .where('class_id', 'in', [from, to])
-    .where((is) => is('ending', 'is', null).or('submission_id', 'is', null))
-  if (await running.executeTakeFirst())
-    throw new HttpError(409, 'They are sitting an exam. Move them once the sitting has ended.')
-  const defending = selectRunningDefences(db).where('user_id', '=', user).where('class_id', 'in', [from, to])
-  if (await defending.executeTakeFirst())
-    throw new HttpError(409, 'They are sitting a defence. Move them once it has ended.')
+  await refuseWhileSitting(db, user, [from, to])
 }
 
 /** `db` is a transaction. */

@@ -1,9 +1,11 @@
 import type { OwnStanding } from '../../contract/school-learner.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
+import { IS_IN_FORCE } from '../actions/chain.ts'
 import { listReopened } from '../defences/sittings.ts'
+import { isPassed } from '../grades/pass.ts'
 import { isHeld, withoutHeldResult } from '../grades/release.ts'
-import { computeLateness, withoutMarks } from '../grades/standing.ts'
+import { computeLateness } from '../grades/standing.ts'
 import { listExplainedStandings, type ExplainedStanding } from '../grades/standings.ts'
 import { listPartners } from '../groups/hand-in.ts'
 import { withNews } from '../marking/notices.ts'
@@ -20,6 +22,7 @@ export async function ownStandings(
     .selectFrom('class_events')
     .select(['lesson', 'at', 'text'])
     .where((is) => is.and({ class_id, user_id, kind: 'regrade' }))
+    .where(IS_IN_FORCE)
     .orderBy('id', 'desc')
     .execute()
   const running = await school.db
@@ -50,15 +53,14 @@ export async function ownStandings(
 /** [SC19] Adds to a standing what its member's page needs in order to say what to do next. */
 function ownStanding({ standing: whole, facts, written, timeZone }: ExplainedStanding, now: number): OwnStanding {
   const standing = withoutHeldResult(whole, now)
-  const [{ opens, due, earned, best, isOverridden }, { points, pointsMax }] = [standing, withoutMarks(standing)]
+  const { opens, due } = standing
   const timing = computeLateness(now, due, timeZone, facts.decision.late ?? written.late)
   const credit = creditAfterPenalty(timing, standing)
-  const sitting = facts.handIns.find(({ id }) => id === best)?.summary?.sitting
   return {
     ...standing,
     ...(isHeld(standing, now) && { isHeld: true }),
     isOpen: now >= (opens ?? 0),
-    isPassed: points !== null && (isOverridden ? points >= pointsMax : (sitting?.passed ?? earned! >= pointsMax)),
+    isPassed: isPassed(standing, facts),
     lateNow: timing.late ? { days: timing.daysLate, credit: roundPoints(credit * 100) / 100 } : null,
     submissions: facts.handIns
       .filter(({ summary }) => !summary?.isUngraded)

@@ -1,5 +1,7 @@
+import { sql, type Selectable } from 'kysely'
 import { HISTORY_PAGE_SIZE, type HistoryEntry } from '../../contract/school-teach.ts'
-import type { Db } from '../database/tables.ts'
+import { loadChains, toActionInHistory } from '../actions/chain.ts'
+import type { Db, Tables } from '../database/tables.ts'
 import { rowToDecision } from '../grades/facts.ts'
 import { rowToPolicy } from '../grades/class-policies.ts'
 import type { Summary } from '../grades/tables.ts'
@@ -18,12 +20,25 @@ interface Sought {
 /** An entry whose people are still ids. */
 type Unnamed = HistoryEntry extends infer Entry
   ? Entry extends HistoryEntry
-    ? Omit<Entry, 'by' | 'learner' | 'at'> & { at: Date | null; author: string | null; user: string | null }
+    ? Omit<Entry, 'by' | 'learner' | 'at' | 'action'> & { at: Date | null } & Record<
+          'author' | 'user' | 'action',
+          string | null
+        >
     : never
   : never
 
+/** [SC146] A class's log, with the rows that an undo has taken out of it. */
+const withUndone = <Log extends 'policies' | 'decisions'>(log: Log, classId: string) =>
+  sql<Selectable<Tables[Log]>>`(
+    select * from ${sql.id(log)} where class_id = ${classId}
+    union all
+    select entry.* from actions join action_rows on action_id = actions.id,
+      jsonb_populate_record(null::${sql.id(log)}, after || jsonb_build_object('lesson', lesson)) entry
+    where ${classId} in (actions.class_id, other_class_id) and step = 0 and table_name = ${log} and before is null
+      and entry.class_id = ${classId} and not exists (select from ${sql.id(log)} where id = entry.id))`
+
 async function policies({ db, classId, lesson, most }: Sought): Promise<Unnamed[]> {
-  const all = db.selectFrom('policies').selectAll().where('class_id', '=', classId)
+  const all = db.selectFrom(withUndone('policies', classId).as('policies')).selectAll()
   const rows = await (lesson ? all.where('lesson', '=', lesson) : all).orderBy('id', 'desc').limit(most).execute()
   return rows.map((row) => ({
     ...loggedIn(row),
@@ -35,7 +50,7 @@ async function policies({ db, classId, lesson, most }: Sought): Promise<Unnamed[
 
 async function decisions({ db, classId, user, lesson, most }: Sought): Promise<Unnamed[]> {
   const rows = await db
-    .selectFrom('decisions')
+    .selectFrom(withUndone('decisions', classId).as('decisions'))
     .selectAll()
     .select((the) =>
       the
@@ -74,7 +89,16 @@ async function events({ db, classId, user, lesson, most }: Sought): Promise<Unna
   return rows.map((row) => ({ ...loggedIn(row), user: row.user_id, kind: row.kind, text: row.text }))
 }
 
-const loggedIn = (row: { at: Date | null; author_id: string | null; reason: string; lesson: string | null }) => ({
+interface Logged {
+  at: Date | null
+  author_id: string | null
+  reason: string
+  lesson: string | null
+  action_id?: string | null
+}
+
+const loggedIn = (row: Logged) => ({
+  action: row.action_id ?? null,
   at: row.at,
   author: row.author_id,
   reason: row.reason,
@@ -114,7 +138,15 @@ async function submissions({ db, classId, user, lesson }: Sought): Promise<Unnam
     ...handIns.map(({ id, summary, group_hand_in, sender, ...row }): Unnamed => {
       const first = regrades.findLast((regrade) => regrade.id === id)?.replaced_summary ?? summary
       const [author, how] = group_hand_in === null ? [user, 'Handed in'] : [sender, 'Handed in for the group']
-      return { ...row, author, user, reason: '', kind: 'submission', text: `${how}: ${resultText(first)}.` }
+      return {
+        ...row,
+        author,
+        user,
+        action: null,
+        reason: '',
+        kind: 'submission',
+        text: `${how}: ${resultText(first)}.`,
+      }
     }),
   ]
 }
@@ -124,7 +156,8 @@ export const HISTORY_ROUTE = route({
   method: 'GET',
   path: '/api/classes/:class/history',
   access: 'staff',
-  async handle({ school: { db }, inClass, request }): Promise<HistoryEntry[]> {
+  async handle(call): Promise<HistoryEntry[]> {
+    const [{ inClass, request }, { db }] = [call, call.school]
     const [from, asked] = [parseListOffset(request), getQueryParam(request, 'user')]
     const [user, lesson] = [
       asked && requireUuid(asked, 'learner'),
@@ -141,8 +174,15 @@ export const HISTORY_ROUTE = route({
     const people =
       ids.length === 0 ? [] : await db.selectFrom('users').select(['id', 'name']).where('id', 'in', ids).execute()
     const named = (id: string | null) => people.find((one) => one.id === id) ?? null
-    return page.map(({ at, author, user: about, ...entry }) => ({
+    const chains = await loadChains(
+      db,
+      inClass.id,
+      page.flatMap(({ action }) => action ?? []),
+    )
+    const actions = new Map(chains.map((chain) => [chain.id, toActionInHistory(call, chain)]))
+    return page.map(({ at, author, user: about, action, ...entry }) => ({
       ...entry,
+      action: actions.get(action ?? '') ?? null,
       at: at?.getTime() ?? null,
       by: named(author)?.name ?? null,
       learner: named(about),

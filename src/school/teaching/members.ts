@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { Roster } from '../../contract/school-teach.ts'
 import { newRecoveryCodes } from '../accounts/recovery-codes.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
 import { requireUuid, notFound, HttpError, route, type Caller } from '../http/route.ts'
 import { describeFormerLearners } from './former-learners.ts'
@@ -37,48 +38,48 @@ export const MEMBER_ROUTES = [
       }
     },
   }),
-  route({
+  action({
     method: 'DELETE',
     path: '/api/classes/:class/members/:user',
     access: 'instructor',
-    handle: ({ school, inClass, caller, params }) =>
-      school.db.transaction().execute(async (db) => {
-        const user = requireUuid(params['user'], 'member')
-        const role = await unenrol(db, inClass.id, user, school.now())
-        if (role === undefined) throw notFound('member')
-        if (role === 'instructor' && !caller.isOwner)
-          throw new HttpError(403, 'Only the school’s owner can remove an instructor.')
-        const event = { class_id: inClass.id, user_id: user, author_id: caller.id, text: 'Removed from the class.' }
-        await recordEvents(db, school.now(), [{ ...event, kind: 'member' }])
-        await learnersChanged(school, db, inClass.id)
-      }),
+    what: 'removal of a member',
+    async act({ school, inClass, caller, params }, db) {
+      const user = requireUuid(params['user'], 'member')
+      const role = await unenrol(db, inClass.id, user, school.now())
+      if (role === undefined) throw notFound('member')
+      if (role === 'instructor' && !caller.isOwner)
+        throw new HttpError(403, 'Only the school’s owner can remove an instructor.')
+      const event = { class_id: inClass.id, user_id: user, author_id: caller.id, text: 'Removed from the class.' }
+      await recordEvents(db, school.now(), [{ ...event, kind: 'member' }])
+      await learnersChanged(school, db, inClass.id)
+    },
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/members/:user/role',
     access: 'instructor',
     body: z.object({ role: z.enum(['learner', 'assistant', 'instructor']) }),
-    handle: ({ school, inClass, caller, params, body: { role } }) =>
-      school.db.transaction().execute(async (db) => {
-        const member = { class_id: inClass.id, user_id: requireUuid(params['user'], 'member') }
-        const own = db
-          .selectFrom('members')
-          .select('role')
-          .where((is) => is.and(member))
-        const present = (await own.forUpdate().executeTakeFirst())?.role
-        if (present === undefined) throw notFound('member')
-        if (present === role) return
-        if (present === 'instructor' && !caller.isOwner)
-          throw new HttpError(403, 'Only the school’s owner can change an instructor’s role.')
-        await db
-          .updateTable('members')
-          .set({ role })
-          .where((is) => is.and(member))
-          .execute()
-        const text = `The role went from ${present} to ${role}.`
-        await recordEvents(db, school.now(), [{ ...member, kind: 'member', text, author_id: caller.id }])
-        await learnersChanged(school, db, inClass.id)
-      }),
+    what: 'change of a role',
+    async act({ school, inClass, caller, params, body: { role } }, db) {
+      const member = { class_id: inClass.id, user_id: requireUuid(params['user'], 'member') }
+      const own = db
+        .selectFrom('members')
+        .select('role')
+        .where((is) => is.and(member))
+      const present = (await own.forUpdate().executeTakeFirst())?.role
+      if (present === undefined) throw notFound('member')
+      if (present === role) return
+      if (present === 'instructor' && !caller.isOwner)
+        throw new HttpError(403, 'Only the school’s owner can change an instructor’s role.')
+      await db
+        .updateTable('members')
+        .set({ role })
+        .where((is) => is.and(member))
+        .execute()
+      const text = `The role went from ${present} to ${role}.`
+      await recordEvents(db, school.now(), [{ ...member, kind: 'member', text, author_id: caller.id }])
+      await learnersChanged(school, db, inClass.id)
+    },
   }),
   route({
     method: 'POST',

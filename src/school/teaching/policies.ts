@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
 import { validatePolicy, type ClassPolicies, type Policy } from '../../contract/school-teach.ts'
+import { action } from '../actions/action.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
-import { grantExtraTime } from '../exams/extra-time.ts'
 import { standingsChanged } from '../grades/changes.ts'
 import { hasDefaultAttempts, loadClassPolicies } from '../grades/class-policies.ts'
 import { toNullableDate, extraMinutesField, reasonField, timeField, timeZoneField } from '../http/fields.ts'
@@ -75,15 +75,10 @@ export async function recordPolicies(
   }
 }
 
-const save = (
-  { school, inClass, caller }: Call<'instructor'>,
-  reason: string,
-  changes: PolicyChange[],
-): Promise<void> =>
-  school.db
-    .transaction()
-    .execute((db) => recordPolicies(school, db, { class_id: inClass.id, author_id: caller.id, reason }, changes))
-    .then(() => grantExtraTime(school, { class_id: inClass.id }))
+const WHAT = 'change of dates and rules'
+
+const save = ({ school, inClass, caller }: Call<'instructor'>, db: Db, reason: string, changes: PolicyChange[]) =>
+  recordPolicies(school, db, { class_id: inClass.id, author_id: caller.id, reason }, changes)
 
 /** [SC25] A class's rules for each lesson. */
 export const POLICY_ROUTES = [
@@ -96,40 +91,43 @@ export const POLICY_ROUTES = [
       return Object.fromEntries([...school.syllabus].map(([id, lesson]) => [id, policyFor(lesson)]))
     },
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/policies',
     access: 'instructor',
+    what: WHAT,
     body: z.object({
       changes: z.array(
         z.object({ lesson: z.string(), policy: z.nullable(policySchema), follows: z.optional(z.int()) }),
       ),
       reason: reasonField,
     }),
-    async handle(call) {
+    act(call, db) {
       const changes = new Map(call.body.changes.map((change) => [change.lesson, change]))
       const known = [...changes.values()].map((change) => {
         const lesson = call.school.syllabus.get(change.lesson)
         if (lesson === undefined) throw new HttpError(422, 'The course has no such lesson. Reload the page.')
         return { ...change, lesson } as PolicyChange
       })
-      await save(call, call.body.reason, known)
+      return save(call, db, call.body.reason, known)
     },
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/policies/:part/:name',
     access: 'instructor',
+    what: WHAT,
     body: z.extend(policySchema, { reason: reasonField }),
-    handle(call) {
+    act(call, db) {
       const { reason, ...policy } = call.body
-      return save(call, reason, [{ lesson: requireSyllabusEntryParam(call), policy: policy as Partial<Policy> }])
+      return save(call, db, reason, [{ lesson: requireSyllabusEntryParam(call), policy: policy as Partial<Policy> }])
     },
   }),
-  route({
+  action({
     method: 'DELETE',
     path: '/api/classes/:class/policies/:part/:name',
     access: 'instructor',
-    handle: (call) => save(call, '', [{ lesson: requireSyllabusEntryParam(call), policy: null }]),
+    what: WHAT,
+    act: (call, db) => save(call, db, '', [{ lesson: requireSyllabusEntryParam(call), policy: null }]),
   }),
 ]

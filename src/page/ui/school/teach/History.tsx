@@ -23,6 +23,7 @@ const KINDS: Record<HistoryEntry['kind'], string> = {
   class: 'Class',
   exam: 'Exam',
   mark: 'Marking',
+  undo: 'Undo',
 }
 
 function textOf(entry: HistoryEntry): string {
