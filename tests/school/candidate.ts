@@ -25,8 +25,9 @@ export const crash = (at: number, process = 'shop'): TimedCommand =>
   toTimedCommand(at * SECOND, { type: 'crash', process })
 
 /** A new class, and what its instructor can do about the exam. */
-export async function examClass(test: TestSchool) {
+export async function examClass(test: TestSchool, { holdsResults = false } = {}) {
   const classId = await test.addClass()
+  if (!holdsResults) await test.releaseAtOnce(classId, EXAM)
   const [instructor, path] = [await test.addPerson('instructor', classId), `/api/classes/${classId}`]
   const blank = { extension: null, points: null, late: null, excused: false, comment: '' }
   return {

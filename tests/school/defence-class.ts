@@ -13,8 +13,9 @@ export const DEFENDED = '01-rest-apis/02-errors'
 export const DEFENCE = toDefenceId(DEFENDED)
 
 /** A new class, and what its instructor and its candidates can do about a defence. */
-export async function defenceClass(test: TestSchool) {
+export async function defenceClass(test: TestSchool, { holdsResults = false } = {}) {
   const classId = await test.addClass()
+  if (!holdsResults) await test.releaseAtOnce(classId, DEFENCE)
   const [instructor, path] = [await test.addPerson('instructor', classId), `/api/classes/${classId}`]
   const address = `${path}/defences/${DEFENDED}`
   const set = (where: string, body: object) => test.json(instructor, 'PUT', `${path}/${where}`, body)

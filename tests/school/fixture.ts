@@ -60,6 +60,12 @@ export class TestSchool {
     return (await added.returning('id').executeTakeFirstOrThrow()).id
   }
 
+  /** Has a class show the results of a lesson that would be held back by default. */
+  async releaseAtOnce(class_id: string, lesson: string): Promise<void> {
+    const scheme = JSON.stringify({ release: 'at-once' })
+    await this.school.db.insertInto('lesson_schemes').values({ class_id, lesson, scheme }).execute()
+  }
+
   /** Adds somebody who is signed in, without a passkey. */
   async addPerson(role: Role | 'owner', inClass?: string, name: string = role): Promise<Person> {
     const { db } = this.school
