@@ -42,8 +42,19 @@ export interface LearnerEffect {
 
 export const MAX_GROUP_SIZE = 12
 
-/** [SC120] How many learners change their group, and the grades that they get from work that it has handed in. */
-export interface GroupChange {
-  moved: number
-  gains: ({ learner: Person & { studentNumber: string } } & Pick<LessonStanding, 'title' | 'points' | 'pointsMax'>)[]
+/** A lesson that is group work, and has hand-ins or groups of its own. */
+export interface GroupLesson {
+  lesson: string
+  title: string
+  /** It has kept earlier groups. */
+  isKept: boolean
+  /** Its deadline has passed, or it has been withdrawn. */
+  isOver: boolean
 }
+
+export interface ClassGroups {
+  lessons: GroupLesson[]
+}
+
+/** [SC153] Whether a change of groups applies to a lesson, unless the instructor says otherwise. */
+export const followsByDefault = ({ isKept, isOver }: GroupLesson): boolean => !isKept && !isOver

@@ -4,7 +4,7 @@ import { BADGE_ROUTES } from './badges/routes.ts'
 import { CLASS_ROUTES } from './classes/routes.ts'
 import { DEFENCE_ROUTES } from './defences/routes.ts'
 import { EXAM_ROUTES } from './exams/routes.ts'
-import { GROUP_ROUTE } from './groups/routes.ts'
+import { GROUP_ROUTES } from './groups/routes.ts'
 import type { Route } from './http/route.ts'
 import { LEARNER_ROUTES } from './learner/routes.ts'
 import { LESSON_ROUTES } from './lessons/routes.ts'
@@ -26,7 +26,7 @@ export const ROUTES: readonly Route[] = [
   ...TEACHING_ROUTES,
   UNDO_ROUTE,
   ...MARKING_ROUTES,
-  GROUP_ROUTE,
+  ...GROUP_ROUTES,
   MOVE_ROUTE,
   ...REGRADE_ROUTES,
   ...LESSON_ROUTES,

@@ -338,7 +338,7 @@ for (const database of ['embedded', 'server'] as const)
         const [who, partner] = [await ready(), await ready()]
         const { db } = test.school
         const works = [(await rowOf(who)).work_id, (await rowOf(partner)).work_id]
-        await db.updateTable('submissions').set({ group_hand_in: works[0] }).where('id', 'in', works).execute()
+        await db.updateTable('submissions').set({ copy_of: works[0] }).where('id', 'in', works).execute()
         const { id, sitting, result, challenges } = await sit(who)
         expect(JSON.stringify([await result(), await test.json(who, 'GET', '/api/account/data')])).not.toContain(
           'SECRET',

@@ -134,6 +134,10 @@ it('[SC111] what a learner can read is the same, whether their held results are 
       .execute()
   await db.updateTable('decisions').set({ points: null, bonus: 0, comment: '' }).where('user_id', '=', who.id).execute()
   const choice = JSON.stringify({ items: [], adjustment: 5 })
-  await db.updateTable('marks').set({ choice }).where('user_id', '=', who.id).execute()
+  await db
+    .updateTable('marks')
+    .set({ choice })
+    .where('submission_id', 'in', db.selectFrom('submissions').select('id').where('user_id', '=', who.id))
+    .execute()
   expect(await read()).toEqual(poor)
 })

@@ -45,7 +45,7 @@ it('[SC16] the download has all of one’s own rows, also in a new table, and no
 
 async function tablesWith({ id }: Person, among: object): Promise<string[]> {
   const found: string[] = []
-  for (const table of Object.keys(among).filter((name) => name !== 'users'))
+  for (const table of Object.keys(among).filter((name) => !['users', 'marks'].includes(name)))
     if ((await sql`select from ${sql.id(table)} where user_id = ${id}`.execute(test.school.db)).rows.length > 0)
       found.push(table)
   return found
@@ -88,13 +88,17 @@ it('[SC16] [SC17] every table belongs to an account and goes with it, or is know
       select from pg_constraint join pg_attribute on attrelid = conrelid and attnum = conkey[1]
       where conrelid = one.oid and confrelid = 'users'::regclass and confdeltype = 'c' and attname = 'user_id'
     )`.execute(test.school.db)
-  const deletedByHand = ['users', 'challenges']
+  // A mark goes with its submission.
+  const deletedByHand = ['users', 'challenges', 'marks']
   const ofNobody = [
+    'actions',
     'health',
     'badge_statuses',
     'classes',
+    'course_group_work',
     'invitations',
     'issuers',
+    'kept_lessons',
     'pending_upgrades',
     'policies',
     'served_course',

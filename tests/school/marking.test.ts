@@ -1,10 +1,8 @@
-import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
 import type { MarkingList, OwnFeedback, Rubric, WorkToMark } from '../../src/contract/school-marking.ts'
-import type { ClassScheme, GroupChange } from '../../src/contract/school-scheme.ts'
+import type { ClassScheme } from '../../src/contract/school-scheme.ts'
 import type { ClassOverview, ClassProgress, LearnerInLesson } from '../../src/contract/school-teach.ts'
-import { recordGrade } from '../../src/school/submissions/record-grade.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
 
@@ -101,20 +99,6 @@ it('[SC27] more points by hand never undo a pass, and too few do', async () => {
   expect(passes).toEqual([false, true, true, true, true])
 })
 
-it('[SC120] a new member never gets the work that a partner has from another group', async () => {
-  const { id, path, instructor, learner: red, standingOf } = await classWithRubric()
-  const [blue, misplaced, forgotten] = await Promise.all(
-    ['Blue', 'Four', 'Five'].map((name) => test.addPerson('learner', id, name)),
-  )
-  await test.json(instructor, 'PUT', `${path}/scheme`, { lessons: { [LESSON]: { isGroupWork: true } } })
-  const group = (groups: object) => test.json(instructor, 'PUT', `${path}/groups`, { groups })
-  await addGraded(test, id, blue!, { points: 0 })
-  await group({ [red.id]: 'Red', [blue!.id]: 'Blue', [misplaced!.id]: 'Blue' })
-  await addGraded(test, id, red, { points: 2 })
-  await group({ [misplaced!.id]: 'Red', [forgotten!.id]: 'Red' })
-  expect((await standingOf(forgotten!)).points).toBe(2)
-})
-
 it('[SC118] [SC119] a question gets one answer, and the learner is told until they have looked', async () => {
   const { id, path, instructor, learner, standingOf } = await classWithRubric()
   await addGraded(test, id, learner)
@@ -142,46 +126,4 @@ it('[SC118] [SC119] a question gets one answer, and the learner is told until th
   expect([news, (await standingOf(learner)).news]).toEqual([expect.any(String), news])
   await test.json(learner, 'POST', `${path}/seen-news`, { news: [news] })
   expect((await standingOf(learner)).news).toBeUndefined()
-})
-
-it('[SC120] one hand-in and one mark give each member of a group a grade, and raise no alarm', async () => {
-  const { id, path, instructor, learner, open, mark, list, standingOf } = await classWithRubric()
-  const [partner, late] = [await test.addPerson('learner', id, 'Partner'), await test.addPerson('learner', id, 'Third')]
-  await test.json(instructor, 'PUT', `${path}/scheme`, { lessons: { [LESSON]: { isGroupWork: true } } })
-  const group = (groups: object, isPreview = false) =>
-    test.json<GroupChange>(instructor, 'PUT', `${path}/groups`, { groups, isPreview })
-  await group({ [learner.id]: 'Team 1', [partner.id]: 'team1' })
-  expect((await standingOf(learner)).partners).toEqual(['Partner'])
-  const code = Array.from({ length: 40 }, (_, i) => `def f${i}(x):\n    return [${'x * '.repeat(i)}x]\n`).join('')
-  const handIn = [
-    learner,
-    'PUT',
-    `${path}/submissions/${randomUUID()}`,
-    { lesson: LESSON, files: { 'orders/main.py': code } },
-  ] as const
-  for (const _ of ['once', 'after a lost response']) await test.json(...handIn)
-  const waiting = await test.school.db.selectFrom('submissions').select('id').where('class_id', '=', id).execute()
-  expect(waiting).toHaveLength(2)
-  for (const one of waiting)
-    await recordGrade(test.school, one.id, 'key', {
-      points: 1,
-      pointsMax: test.school.syllabus.get(LESSON)!.pointsMax,
-      problem: '',
-      checks: [],
-    })
-
-  expect((await group({ [late.id]: 'Team 1' }, true)).gains).toMatchObject([{ learner: { name: 'Third' }, points: 1 }])
-  expect((await standingOf(late)).points).toBeNull()
-  await group({ [late.id]: 'Team 1', [partner.id]: null })
-  expect((await list()).entries).toMatchObject([{ partners: [{ name: 'Partner' }, { name: 'Third' }] }])
-  await mark(instructor, learner, await open(learner))
-  for (const who of [learner, partner, late]) expect((await standingOf(who)).points).toBe(4)
-  expect(await test.json(instructor, 'GET', `${path}/similar/${LESSON}`)).toEqual([])
-
-  const last = await test.addPerson('learner', id, 'Fourth')
-  expect((await group({ [last.id]: 'Team 1' })).gains).toMatchObject([{ points: 4 }])
-  expect((await list()).entries).toMatchObject([{ state: 'marked' }])
-  expect(await test.json(instructor, 'GET', `${path}/history?user=${last.id}&lesson=${LESSON}`)).toContainEqual(
-    expect.objectContaining({ kind: 'submission', by: 'Learner', text: expect.stringContaining('for the group') }),
-  )
 })

@@ -14,6 +14,8 @@ async function countRecords(db: Db, classId: string, user: string): Promise<numb
       ({ name }) => sql`(select count(*) from ${sql.id(name)} where class_id = ${classId} and user_id = ${user}
         and ${name === 'defence_sittings' ? sql`begun_at is not null` : sql`true`})`,
     )
+  counts.push(sql`(select count(*) from marks
+    where submission_id in (select id from submissions where class_id = ${classId} and user_id = ${user}))`)
   const { rows } = await sql<{ count: number }>`select (${sql.join(counts, sql` + `)})::integer as count`.execute(db)
   return rows[0]!.count
 }

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { TOTAL } from '../../contract/school-lti.ts'
 import type { Db } from '../database/tables.ts'
 import { learnersChanged } from '../grades/changes.ts'
+import { selectGroupsReachedBy, selectPartners } from '../groups/partners.ts'
 import { lessonsChanged, schoolOfClass } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import type { School } from '../school.ts'
@@ -27,9 +28,10 @@ async function discardLeftovers(db: Db, classId: string, users: readonly string[
 /** `users`: everybody whose facts may have changed. */
 async function queueAffectedScores(school: School, db: Db, classId: string, subjects: Subjects, users: string[]) {
   const lessons = new Set(subjects.map(({ lesson }) => lesson))
-  if (users.length === 0 || subjects.some(({ user_id }) => user_id === null))
-    for (const lesson of lessons) await queueScores(school, db, { classId, lesson: lesson ?? TOTAL })
-  else {
+  const isOfClass = users.length === 0 || subjects.some(({ user_id }) => user_id === null)
+  if (isOfClass) for (const lesson of lessons) await queueScores(school, db, { classId, lesson: lesson ?? TOTAL })
+  // A member's group reaches lessons that the action does not name.
+  if (!isOfClass || has(subjects, 'members')) {
     const [only] = lessons.size === 1 ? lessons : []
     for (const user of users) await queueScores(school, db, { classId, user, ...(only && { lesson: only }) })
   }
@@ -46,12 +48,14 @@ export async function followUndo(school: School, db: Db, action: string, classId
     // Whoever has joined a group since shares its work and its marks.
     const { rows } = await sql<{ user_id: string }>`
       with concerned as (
-        select user_id, group_name from members where class_id = ${classId} and (user_id = any(${named}::uuid[])
-          or user_id in (select user_id from action_learners where action_id = ${action}))
+        select unnest(${named}::uuid[]) as user_id union select user_id from action_learners where action_id = ${action}
       )
       update members set grades_revision = gen_random_uuid(), runs_revision = gen_random_uuid()
-      where class_id = ${classId}
-        and (user_id in (select user_id from concerned) or group_name in (select group_name from concerned))
+      where class_id = ${classId} and user_id in (
+        select user_id from concerned
+        union ${selectPartners(classId, sql`select user_id from concerned`)}
+        union ${selectGroupsReachedBy(classId, action)}
+      )
       returning user_id`.execute(db)
     await discardLeftovers(db, classId, named)
     const users = rows.map(({ user_id }) => user_id)

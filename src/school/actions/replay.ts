@@ -59,7 +59,7 @@ const isUnchanged = ({ table, columns }: RowChange) =>
 function isLatest({ table, kind }: RowChange) {
   if (!LOGS.includes(table.name) || kind === 'update') return sql`true`
   const valueOf = (column: string) => recorded(table, kind === 'insert' ? 'after' : 'before', column)
-  const subject = ['class_id', 'user_id', 'lesson'].filter((column) => hasColumn(table, column))
+  const subject = ['class_id', 'user_id', 'lesson', 'submission_id'].filter((column) => hasColumn(table, column))
   return sql`not exists (select from ${sql.id(table.name)} later
     where later.id > ${valueOf('id')} and ${allOf(subject.map((one) => sql`${sql.id('later', one)} = ${valueOf(one)}`))})`
 }

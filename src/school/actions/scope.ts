@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Db } from '../database/tables.ts'
 import { cachedFacts } from '../grades/class-grades.ts'
+import { selectPartners } from '../groups/partners.ts'
 
 /** Whose grades an action can change: those of some `users` in these classes, or else everybody's. */
 export interface Scope {
@@ -17,13 +18,12 @@ const selectMembers = (db: Db, { classIds, users }: Scope) =>
 /** Adds the others in their groups. */
 export async function withPartners(db: Db, scope: Scope): Promise<Scope> {
   if (scope.users === undefined) return scope
-  const partners = await selectMembers(db, scope)
-    .innerJoin('members as other', (join) =>
-      join.onRef('other.class_id', '=', 'members.class_id').onRef('other.group_name', '=', 'members.group_name'),
-    )
-    .select('other.user_id')
-    .execute()
-  return { ...scope, users: [...new Set([...scope.users, ...partners.map(({ user_id }) => user_id)])] }
+  const users = new Set(scope.users)
+  for (const classId of scope.classIds) {
+    const { rows } = await selectPartners(classId, sql`select unnest(${scope.users}::uuid[])`).execute(db)
+    for (const { user_id } of rows) users.add(user_id)
+  }
+  return { ...scope, users: [...users] }
 }
 
 /** Call it before the transaction, so that other requests get their turns, and the next preview finds the facts too. */

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { Invitation, Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
+import { leaveGroups } from '../groups/leave.ts'
 import { HttpError } from '../http/route.ts'
 import { DAY } from '../limits.ts'
 import type { School } from '../school.ts'
@@ -109,6 +110,7 @@ export async function acceptInvitation(school: School, db: Db, code: string, joi
     return void (await db.updateTable('users').set({ is_owner: true }).where('id', '=', user).execute())
   const member = db.selectFrom('members').select('role').where('class_id', '=', classId).where('user_id', '=', user)
   if (role === 'learner' && !(await member.executeTakeFirst())) await claimRosterEntry(db, classId, joiner)
+  if (role !== 'learner') await leaveGroups(school, db, classId, user)
   await enrol(db, classId, user, role, now)
   await learnersChanged(school, db, classId)
 }

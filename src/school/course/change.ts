@@ -4,11 +4,12 @@ import { TOTAL } from '../../contract/school-lti.ts'
 import type { GradeLimits } from '../../grading/grader.ts'
 import { storeCourseExams } from '../exams/editions.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { recordGroupWork } from '../groups/course.ts'
 import { loadClassMaxPoints } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import type { School } from '../school.ts'
 import { describeChange, guessRenamedLesson, UNUSED, countLessonUsage } from './describe-change.ts'
-import { computeGradeChanges, recordGradeChanges, type GradeChange } from './grade-changes.ts'
+import { changesGroupWork, previewGradeChanges, recordGradeChanges, type GradeChange } from './grade-changes.ts'
 import { proveSyllabusEntries } from './prove.ts'
 import { moveRecords, readRenamed } from './rename.ts'
 import { describeSplit, getWholeLessonId, gradesFromWhole, newSecondHalves, passSecondHalf } from './split-lessons.ts'
@@ -71,7 +72,8 @@ export async function planChange(
 
   const classes = await db.selectFrom('classes').select(['id', 'name']).orderBy('created_at').execute()
   const affectsGrades = ([earlier, next]: (typeof pairs)[number]): boolean =>
-    (['pointsMax', 'policy', 'named', 'secret'] as const).some((key) => !isDeepStrictEqual(earlier[key], next[key]))
+    (['pointsMax', 'policy', 'named', 'secret'] as const).some((key) => !isDeepStrictEqual(earlier[key], next[key])) ||
+    changesGroupWork([earlier, next])
   const [affecting, grades] = [pairs.filter(affectsGrades), [] as GradeChange[][]]
   for (const { id } of classes)
     if (affecting.length > 0) {
@@ -84,7 +86,7 @@ export async function planChange(
           { ...next, ...own },
         ] as const
       })
-      grades.push(await computeGradeChanges(db, id, inClass))
+      grades.push(await previewGradeChanges(school, id, inClass))
     }
   for (const half of newSecondHalves(course, before ?? []).filter((one) => usage.has(getWholeLessonId(one)))) {
     lessons.push({ id: half.id, from: half.id, sentences: describeSplit(half), advice: [] })
@@ -115,12 +117,13 @@ export async function applyChange(school: School, change: CourseChange): Promise
     // grading.yaml may have another scheme. A total that has not changed is not sent again.
     for (const { id } of classes) await queueScores(school, db, { classId: id, lesson: TOTAL })
     const json = JSON.stringify(entries)
-    if (JSON.stringify(await recordedSyllabus(db)) === json) return
+    if (JSON.stringify(await recordedSyllabus(db)) === json) return recordGroupWork(db, school.course, entries)
     await db.deleteFrom('syllabus').execute()
     await db.insertInto('syllabus').values({ lessons: json }).execute()
     const digests = [...school.course.lessons.values()].map(({ digest }) => digest)
     await db.deleteFrom('regrades').where('applied_at', 'is', null).where('digest', 'not in', digests).execute()
     for (const { id, from } of lessons) if (id !== from) await moveRecords(db, from, id)
+    await recordGroupWork(db, school.course, entries)
     for (const half of newSecondHalves(school.course, before ?? [])) await passSecondHalf(school, db, half)
 
     // [SC111] Another deadline or scheme can hold back or release a score without changing its grade.

@@ -2,7 +2,9 @@ import type { EventKind, Person } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
+import { tryOut } from '../grades/effects.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { recordGroupWork } from '../groups/course.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import type { School } from '../school.ts'
 import type { SyllabusEntry } from './syllabus-entry.ts'
@@ -24,17 +26,23 @@ const figureText = ({ points, pointsMax, isExcused }: Figure): string =>
 export const changeText = ({ before, after }: Pick<GradeChange, 'before' | 'after'>): string =>
   `from ${figureText(before)} to ${figureText(after)}`
 
-/** [SC8] Returns the grades of a class that change if each first entry is replaced by the second. */
+type Pair = readonly [SyllabusEntry, SyllabusEntry]
+
+export const changesGroupWork = ([old, next]: Pair): boolean => !old.scheme?.isGroupWork !== !next.scheme?.isGroupWork
+
+/** [SC8] Returns the grades of a class that change if each first entry is replaced by the second. `between` is the rest of that change. */
 export async function computeGradeChanges(
   db: Db,
   classId: string,
-  pairs: readonly (readonly [SyllabusEntry, SyllabusEntry])[],
+  pairs: readonly Pair[],
+  between?: () => Promise<void>,
 ): Promise<GradeChange[]> {
   const { rows } = await computeClassGrades(
     db,
     classId,
     pairs.map(([old]) => old),
   )
+  await between?.()
   // A renamed lesson's facts still have its former id.
   const later = await computeClassGrades(
     db,
@@ -49,6 +57,15 @@ export async function computeGradeChanges(
       const why = before.pointsMax === after.pointsMax ? 'grading.yaml has changed.' : 'The lesson has a new maximum.'
       return [{ classId, learner, lesson: pairs[i]![1].id, before, after, why }]
     }),
+  )
+}
+
+/** The same for a change of the course. [SC120] The database has to know what is group work, so that is tried out. */
+export function previewGradeChanges(school: School, classId: string, pairs: readonly Pair[]): Promise<GradeChange[]> {
+  if (!pairs.some(changesGroupWork)) return computeGradeChanges(school.db, classId, pairs)
+  const entries = pairs.map(([old, next]) => ({ ...next, id: old.id }))
+  return tryOut(school, (db) =>
+    computeGradeChanges(db, classId, pairs, () => recordGroupWork(db, school.course, entries)),
   )
 }
 

@@ -39,13 +39,16 @@ const ONE_PER_LESSON: Record<string, string[]> = {
   class_lessons: ['class_id'],
   seen_grades: ['class_id', 'user_id'],
   lesson_schemes: ['class_id'],
+  kept_lessons: ['class_id'],
+  lesson_groups: ['class_id', 'user_id'],
   lesson_editions: ['class_id'],
   defences: ['class_id'],
 }
 
 async function replaceId(db: Db, from: string, to: string): Promise<void> {
   for (const { name, columns } of await listSchoolTables(db)) {
-    if (!columns.some((column) => column.name === 'lesson')) continue
+    // The course's own table is written afresh.
+    if (name === 'course_group_work' || !columns.some((column) => column.name === 'lesson')) continue
     const table = sql.id(name)
     const keys = ONE_PER_LESSON[name] && sql.join(ONE_PER_LESSON[name].map((column) => sql.id(column)))
     // What was saved under the new id is the later work.

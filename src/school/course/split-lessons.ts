@@ -1,9 +1,10 @@
+import { randomUUID } from 'node:crypto'
 import { sql } from 'kysely'
 import { coversUnsplitLesson } from '../../contract/course-editions.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
-import { standingsChanged } from '../grades/changes.ts'
+import { submissionChanged } from '../grades/changes.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { NO_FACTS } from '../grades/facts.ts'
 import { computeStanding } from '../grades/standing.ts'
@@ -39,8 +40,8 @@ const coversEverySplit = (checks: readonly string[], half: SecondHalf): boolean 
 async function passesOfWhole(db: Db, half: SecondHalf) {
   // PostgreSQL cannot look into a grade, which may have a NUL.
   const handedIn = await db
-    .selectFrom('submissions')
-    .select(['id', 'class_id', 'user_id', 'at', 'fingerprint', 'grade', 'summary'])
+    .selectFrom('held_submissions')
+    .select(['id', 'class_id', 'user_id', 'sender_id', 'copy_of', 'at', 'fingerprint', 'grade', 'summary'])
     .where('lesson', '=', getWholeLessonId(half))
     .orderBy('at', 'desc')
     .execute()
@@ -108,11 +109,18 @@ export async function gradesFromWhole(
 
 /** [D24] Whoever has passed the whole lesson gets that submission for its second half too. `db` is a transaction. */
 export async function passSecondHalf(school: School, db: Db, half: SecondHalf): Promise<void> {
-  for (const { id, class_id, user_id } of await passesOfWhole(db, half)) {
-    await sql`
-      insert into submissions (id, class_id, user_id, lesson, files, at, fingerprint, key, grade, summary, failed)
-      select gen_random_uuid(), class_id, user_id, ${half.id}, files, at, fingerprint, key, grade, summary, failed
+  const works = Map.groupBy(await passesOfWhole(db, half), ({ id, copy_of }) => copy_of ?? id)
+  for (const holders of works.values()) {
+    // [SC120] The second half may not be group work, so each member of a group gets a personal copy.
+    const original = holders.length > 1 || holders[0]!.copy_of !== null ? randomUUID() : null
+    for (const { id, user_id, sender_id } of holders) {
+      const copy = randomUUID()
+      await sql`
+      insert into submissions (id, class_id, user_id, lesson, files, at, fingerprint, key, grade, summary, failed, copy_of, sender_id)
+      select ${copy}::uuid, class_id, ${user_id}::uuid, ${half.id}, files, at, fingerprint, key, grade, summary, failed,
+        ${original}::uuid, ${original && sender_id}::uuid
       from submissions where id = ${id}`.execute(db)
-    await standingsChanged(school, db, { classId: class_id, lesson: half.id, user: user_id })
+      await submissionChanged(school, db, copy)
+    }
   }
 }

@@ -22,6 +22,7 @@ import { DEFENCES } from './migrations/018-defences.ts'
 import { PENDING_UPGRADES } from './migrations/019-pending-upgrades.ts'
 import { PLATFORM_RESULTS } from './migrations/020-platform-results.ts'
 import { SAFE_DEFAULTS } from './migrations/021-safe-defaults.ts'
+import { GROUP_WORK } from './migrations/022-group-work.ts'
 import { ACTIONS } from './migrations/024-actions.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
@@ -50,6 +51,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '019-pending-upgrades': PENDING_UPGRADES,
   '020-platform-results': PLATFORM_RESULTS,
   '021-safe-defaults': SAFE_DEFAULTS,
+  '022-group-work': GROUP_WORK,
   '024-actions': ACTIONS,
 }
 

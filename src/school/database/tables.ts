@@ -7,6 +7,7 @@ import type { ActionTables } from '../actions/tables.ts'
 import type { BadgeTables } from '../badges/tables.ts'
 import type { DefenceTables } from '../defences/tables.ts'
 import type { ExamTables } from '../exams/tables.ts'
+import type { GroupTables } from '../groups/tables.ts'
 import type { SavedWorkTable } from '../learner/tables.ts'
 import type { LessonTables } from '../lessons/tables.ts'
 import type { LtiTables } from '../lti/tables.ts'
@@ -21,6 +22,7 @@ export interface Tables
     AccountTables,
     ActionTables,
     GradeTables,
+    GroupTables,
     TeachingTables,
     ExamTables,
     DefenceTables,
@@ -99,14 +101,21 @@ export interface Tables
   submissions: {
     id: string
     class_id: string
-    user_id: string
+    /** Its owner. It has none once its sender has left the group. `held_submissions` says for whom it counts. */
+    user_id: string | null
     lesson: string
     files: Json<Files>
     at: Date
     /** Submissions with the same fingerprint are one attempt. */
     fingerprint: string
-    /** [SC120] Each member of a group has a copy of its hand-in. They all have the id of the original here. */
-    group_hand_in: string | null
+    /** [SC154] The group with which it has stayed since its sender left. */
+    left_to: string | null
+    /** [SC154] It counts only for its owner, who took it along from a group. This is the original's id, or its own. */
+    copy_of: string | null
+    /** Who has sent a copy, or a submission that has no owner. */
+    sender_id: string | null
+    /** [SC155] It is from release 1.1, and counts only for its owner until an instructor corrects the lesson's groups. */
+    is_legacy: Generated<boolean>
   } & ResultColumns
   saved_work: SavedWorkTable
 }

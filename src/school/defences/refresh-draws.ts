@@ -69,7 +69,7 @@ type Draw = Record<'class_id' | 'user_id' | 'lesson' | 'work_id' | 'basis_hash',
 
 const replaceDraw = (school: School, old: SittingOutline | undefined, draw: Draw): Promise<void> =>
   school.db.transaction().execute(async (db) => {
-    const found = db.selectFrom('submissions').select(['grade', 'group_hand_in']).where('id', '=', draw.work_id)
+    const found = db.selectFrom('submissions').select(['grade', 'copy_of']).where('id', '=', draw.work_id)
     const work = await found.forKeyShare().executeTakeFirst()
     if (work === undefined) return
     if (old) await discardDraw(db, old)
@@ -82,7 +82,7 @@ const replaceDraw = (school: School, old: SittingOutline | undefined, draw: Draw
       .executeTakeFirst()
     if (added === undefined || obstacle !== null) return
     // The members of a group take turns, so that each draw can avoid the challenges of the others.
-    const options = { priority: -draw.redraws, group: { id: work.group_hand_in ?? draw.user_id } }
+    const options = { priority: -draw.redraws, group: { id: work.copy_of ?? draw.work_id } }
     await school.queue.send(db, 'defence', { sitting: added.id, task: 'draw' }, options)
   })
 

@@ -3,6 +3,7 @@ import { msToNs } from '../../lib/time.ts'
 import type { Db } from '../database/tables.ts'
 import { findPendingReopening } from '../exams/reopen.ts'
 import type { SittingRow } from './tables.ts'
+import { selectSameHandIn } from '../groups/holders.ts'
 
 /** The columns without the challenges, answers and marks, which are many times larger. */
 const OUTLINE = [
@@ -63,11 +64,5 @@ export const listPartnerSittings = (db: Db, { user_id, work_id }: SittingOutline
     .selectFrom('defence_sittings')
     .select(OUTLINE)
     .where('user_id', '!=', user_id)
-    .where('work_id', 'in', (from) =>
-      from
-        .selectFrom('submissions as copy')
-        .innerJoin('submissions as own', 'own.group_hand_in', 'copy.group_hand_in')
-        .select('copy.id')
-        .where('own.id', '=', work_id),
-    )
+    .where('work_id', 'in', selectSameHandIn(db, work_id))
     .execute()

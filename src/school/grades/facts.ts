@@ -2,6 +2,7 @@ import { sql, type Selectable } from 'kysely'
 import type { MarkChoice } from '../../contract/school-marking.ts'
 import type { Decision, FailedCheck } from '../../contract/school-teach.ts'
 import type { Db, Tables } from '../database/tables.ts'
+import { originalId } from '../groups/holders.ts'
 import type { Summary } from './tables.ts'
 import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 
@@ -22,7 +23,7 @@ type RecordedDecision = Decision & { revision: number; pointsMax: number | null;
 
 /** What is recorded about one learner in one lesson. */
 export interface Facts {
-  /** The earliest first. */
+  /** [SC120] Their own and their group's, the earliest first. */
   handIns: HandIn[]
   /** The checks that the latest graded one has failed. */
   failed: FailedCheck[]
@@ -68,6 +69,20 @@ export const rowToDecision = (row: Selectable<Tables['decisions']>): Decision =>
   bonus: row.bonus,
 })
 
+/** The latest mark of each of these submissions that has one. */
+async function readMarks(db: Db, submissions: readonly { id: string }[]): Promise<Map<string, RecordedMark>> {
+  const ids = `{${submissions.map(({ id }) => id).join()}}`
+  const marks = await db
+    .selectFrom('marks')
+    .select(['id', 'submission_id', 'choice'])
+    .where(sql<boolean>`submission_id = any(${ids}::text::uuid[])`)
+    .orderBy('id')
+    .execute()
+  return new Map(
+    marks.map(({ id, submission_id: submission, choice }) => [submission, { ...choice, submission, revision: id }]),
+  )
+}
+
 /** [SC5] Reads what is recorded about some learners of a class, by their ids: in all lessons, or in one. */
 export async function readFacts(
   db: Db,
@@ -80,10 +95,11 @@ export async function readFacts(
     const own = all.get(row.user_id)!
     return own.get(row.lesson) ?? own.set(row.lesson, { ...NO_FACTS, handIns: [] }).get(row.lesson)!
   }
-  const isLatest = sql`row_number() over (partition by user_id, lesson order by key is null, at desc, id desc) = 1`
+  const original = originalId('held_submissions')
+  const isLatest = sql`row_number() over (partition by user_id, lesson order by key is null, at desc, ${original} desc) = 1`
   const submissions = db
-    .selectFrom('submissions')
-    .select(['id', 'user_id', 'lesson', 'summary'])
+    .selectFrom('held_submissions')
+    .select(['id', 'user_id', 'lesson', 'summary', 'copy_of'])
     .select([
       sql<number>`round(extract(epoch from at) * 1000)::float8`.as('ms'),
       sql<string>`left(fingerprint, 32)`.as('fingerprint'),
@@ -93,11 +109,17 @@ export async function readFacts(
     .where('user_id', 'in', users)
     .$if(lesson !== undefined, (some) => some.where('lesson', '=', lesson!))
     .orderBy('at')
-    .orderBy('id')
-  for (const row of await fetchRowsAsJson(db, submissions)) {
-    const facts = factsOf(row)
-    facts.handIns.push({ id: row.id, at: row.ms, fingerprint: row.fingerprint, summary: row.summary, mark: null })
+    .orderBy(original)
+    .orderBy('copy_of', 'desc')
+  const rows = await fetchRowsAsJson(db, submissions)
+  const marks = await readMarks(db, rows)
+  for (const row of rows) {
+    const [facts, mark] = [factsOf(row), marks.get(row.id) ?? null]
     if (row.failed?.length) facts.failed = row.failed
+    // Whoever has returned to their group holds its work twice, and the original comes first.
+    if (facts.handIns.at(-1)?.id === row.copy_of) continue
+    facts.handIns.push({ id: row.id, at: row.ms, fingerprint: row.fingerprint, summary: row.summary, mark })
+    if (mark !== null && mark.revision > (facts.mark?.revision ?? 0)) facts.mark = mark
   }
   const latest = sql<boolean>`id in (select max(id) from decisions where class_id = ${classId} and user_id = any(${users}::uuid[])
       and lesson = coalesce(${lesson ?? null}, lesson) group by user_id, lesson)`
@@ -108,17 +130,5 @@ export async function readFacts(
       pointsMax: row.points_max,
       attemptsFrom: row.attempts_from,
     }
-  const marks = db
-    .selectFrom('marks')
-    .select(['id', 'user_id', 'lesson', 'submission_id', 'choice'])
-    .where('class_id', '=', classId)
-    .where('user_id', 'in', users)
-    .$if(lesson !== undefined, (some) => some.where('lesson', '=', lesson!))
-    .orderBy('id')
-  for (const row of await marks.execute()) {
-    const facts = factsOf(row)
-    facts.mark = { ...row.choice, submission: row.submission_id, revision: row.id }
-    for (const one of facts.handIns) if (one.id === row.submission_id) one.mark = facts.mark
-  }
   return all
 }

@@ -5,6 +5,7 @@ import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
+import { leaveGroups } from '../groups/leave.ts'
 import { requireUuid, notFound, HttpError, route } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { personalTables } from './personal-data.ts'
@@ -17,7 +18,6 @@ const KEPT = new Set([
   'reopenings',
   'defence_sittings',
   'decisions',
-  'marks',
   'grade_questions',
   'class_events',
   'badges',
@@ -35,7 +35,7 @@ const KEPT = new Set([
 async function classesKeeping(db: Db, user: string): Promise<{ id: string; name: string }[]> {
   const { rows } = await sql<{ id: string; name: string }>`
     select id, name from classes where id in (
-      select class_id from submissions where user_id = ${user}
+      select class_id from held_submissions where user_id = ${user}
       union select class_id from sittings where user_id = ${user}
       union select class_id from decisions where user_id = ${user} or author_id = ${user}
       union select class_id from marks where author_id = ${user}
@@ -62,6 +62,9 @@ async function refuseLastOwner(db: Db, user: string): Promise<void> {
 /** `db` is a transaction. The other tables follow by `on delete cascade`. */
 async function erase(school: School, db: Db, user: string): Promise<void> {
   const classes = await db.deleteFrom('members').where('user_id', '=', user).returning('class_id').execute()
+  // A former partner's defence of this work has to stay.
+  await sql`update submissions one set user_id = null, is_legacy = false where user_id = ${user} and exists (
+    select from defence_sittings where work_id = one.id and user_id <> ${user} and begun_at is not null)`.execute(db)
   // A challenge may precede its account, so it has no foreign key.
   await db.deleteFrom('challenges').where('user_id', '=', user).execute()
   await db.deleteFrom('users').where('id', '=', user).execute()
@@ -73,6 +76,8 @@ async function deleteAccount(school: School, db: Db, user: string): Promise<void
   await refuseLastOwner(db, user)
   // Nothing can be handed in from here on.
   await lockAccount(db, user)
+  const joined = db.selectFrom('members').select('class_id').where('user_id', '=', user).orderBy('class_id')
+  for (const { class_id } of await joined.execute()) await leaveGroups(school, db, class_id, user)
   // [SC108] What they have published is the class's.
   await db.deleteFrom('lesson_editions').where('author_id', '=', user).where('number', 'is', null).execute()
   const keeping = (await classesKeeping(db, user)).map(({ id }) => id)

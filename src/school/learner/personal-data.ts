@@ -18,6 +18,13 @@ const OWN_ROWS: Record<string, RawBuilder<unknown>> = {
   action_learners: sql`false`,
 }
 
+/** [SC120] These are somebody's because a submission counts for them, whoever has sent it. `failed` would tell hidden checks. */
+const listHeldRows = (user: string): Record<string, RawBuilder<unknown>> => ({
+  submissions: sql`select id, class_id, user_id, lesson, files, at, fingerprint, grade, summary
+    from held_submissions where user_id = ${user}`,
+  marks: sql`select * from marks where submission_id in (select id from held_submissions where user_id = ${user})`,
+})
+
 type Row = Record<string, unknown>
 
 /** Finds the tables with personal data in the catalogue, so that a new one cannot be forgotten. */
@@ -42,13 +49,13 @@ const SHOWN: Record<string, (value: never) => unknown> = {
 }
 
 /**
- * A grade holds the messages of hidden checks, and so does what a submission has `failed`. The reason for a mark may
- * name a bug that a partner has yet to find.
+ * A grade holds the messages of hidden checks. The reason for a mark may name a bug that a partner has yet to
+ * find.
  */
 const withoutSecrets = (row: Row): Row =>
   Object.fromEntries(
     Object.entries(row)
-      .filter(([column]) => !SECRET.test(column) && !(column === 'failed' && 'grade' in row))
+      .filter(([column]) => !SECRET.test(column))
       .map(([column, value]) => [column, value && column in SHOWN ? SHOWN[column]!(value as never) : value]),
   )
 
@@ -73,12 +80,13 @@ async function withoutResults(table: string, row: Row, isHeld: HeldLookup): Prom
 export async function* personalData(db: Db, user: string, isHeld: HeldLookup): AsyncGenerator<string> {
   const account = await db.selectFrom('users').selectAll().where('id', '=', user).execute()
   yield `{\n"users": ${JSON.stringify(account.map(withoutSecrets))}`
-  for (const { name, order } of await personalTables(db)) {
+  const held = listHeldRows(user)
+  for (const { name, order } of [...(await personalTables(db)), { name: 'marks', order: 'id' }]) {
+    const own =
+      held[name] ?? sql`select * from ${sql.id(name)} where user_id = ${user} and ${OWN_ROWS[name] ?? sql`true`}`
     yield `,\n${JSON.stringify(name)}: [`
     for (let done = 0; ; done += PAGE) {
-      const { rows } =
-        await sql<Row>`select * from ${sql.id(name)} where user_id = ${user} and ${OWN_ROWS[name] ?? sql`true`}
-        order by ${sql.raw(order)} limit ${PAGE} offset ${done}`.execute(db)
+      const { rows } = await sql<Row>`${own} order by ${sql.raw(order)} limit ${PAGE} offset ${done}`.execute(db)
       for (const [i, row] of rows.entries())
         yield `${done + i > 0 ? ',' : ''}\n  ${JSON.stringify(await withoutResults(name, withoutSecrets(row), isHeld))}`
       if (rows.length < PAGE) break

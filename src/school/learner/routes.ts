@@ -53,7 +53,7 @@ export const LEARNER_ROUTES = [
     access: 'signed-in',
     async handle(call): Promise<OwnSubmission[]> {
       const latest = await call.school.db
-        .selectFrom('submissions')
+        .selectFrom('held_submissions')
         .select(['id', 'class_id', 'lesson', 'at', 'grade'])
         .where('user_id', '=', call.caller.id)
         .where('lesson', '=', await lessonIn(call))

@@ -87,7 +87,7 @@ function namesOf(learners: readonly Learner[], users: readonly string[]): string
 async function gradedLessons(db: Db, classId: string): Promise<Set<string>> {
   const { rows } = await sql<{ lesson: string }>`
     select lesson from (
-      select user_id, lesson from submissions where class_id = ${classId} and key is not null
+      select user_id, lesson from held_submissions where class_id = ${classId} and key is not null
       union all select user_id, lesson from decisions where class_id = ${classId} and points is not null
     ) graded join members using (user_id)
     where class_id = ${classId} and role = 'learner' group by lesson`.execute(db)

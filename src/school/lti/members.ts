@@ -5,6 +5,7 @@ import { unenrol } from '../classes/learners.ts'
 import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
+import { leaveGroups } from '../groups/leave.ts'
 import type { School } from '../school.ts'
 import { resolvePlatformAccount, type PlatformUser } from './match-users.ts'
 import { dropRosterEntry, assignRosterEntry } from './roster-entries.ts'
@@ -52,6 +53,7 @@ async function setRole(
   before: Role | undefined,
 ): Promise<void> {
   const { class_id, user_id, role } = member
+  if (before === 'learner') await leaveGroups(school, db, class_id, user_id)
   await db
     .insertInto('members')
     .values({ ...member, joined_at: new Date(school.now()), accommodation: formerAccommodation(class_id, user_id) })
@@ -67,6 +69,7 @@ async function setRole(
 
 /** Their work and grades stay. `db` is a transaction, and the caller has to call `learnersChanged`. */
 export async function removeMember(school: School, db: Db, class_id: string, user_id: string): Promise<void> {
+  await leaveGroups(school, db, class_id, user_id)
   await unenrol(db, class_id, user_id, school.now())
   await dropRosterEntry(db, class_id, user_id)
   const text = 'Removed from the class: the platform no longer has them as a learner or as staff.'

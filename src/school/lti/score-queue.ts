@@ -26,7 +26,7 @@ export async function queueScores(school: School, db: Db, { classId, lesson, use
       and (
         col.lesson = any(${[...naming, TOTAL]}::text[])
         or exists (select from lti_scores one where (one.column_id, one.user_id) = (col.id, members.user_id))
-        or exists (select from submissions one where key is not null and ${isOwn})
+        or exists (select from held_submissions one where key is not null and ${isOwn})
         or exists (select from decisions one where ${isOwn})
         or members.accommodation is not null
       )

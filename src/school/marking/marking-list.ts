@@ -3,7 +3,7 @@ import { toNumberedPerson, toPerson } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades, type ClassGrades } from '../grades/class-grades.ts'
 import { markOf } from '../grades/facts.ts'
-import { findGroupHandIns } from '../groups/hand-in.ts'
+import { loadOriginals } from '../groups/holders.ts'
 import { route } from '../http/route.ts'
 import { requireSyllabusEntryParam } from '../teaching/path-params.ts'
 import { loadRubric } from './rubrics.ts'
@@ -39,8 +39,8 @@ export const MARKING_LIST_ROUTE = route({
     const stateOf = (row: Row): MarkState =>
       markIn(row) === null ? 'unmarked' : markIn(row)!.submission === bestOf(row) ? 'marked' : 'outdated'
     const handedIn = rows.filter(({ standings: [own] }) => own!.best !== null && !own!.isExcused)
-    const originals = await findGroupHandIns(db, classId, entry.id)
-    const works = [...Map.groupBy(handedIn, (row) => originals.get(bestOf(row)) ?? bestOf(row)).values()]
+    const originalOf = await loadOriginals(db, classId, entry.id)
+    const works = [...Map.groupBy(handedIn, (row) => originalOf(bestOf(row))).values()]
     const marks = works.flatMap(([first]) => markIn(first!) ?? [])
     const uses = Map.groupBy(
       marks.flatMap(({ items }) => items),

@@ -10,14 +10,14 @@ import {
 import { selectLessonVariant } from '../../grading/grader.ts'
 import { selectLearnerFiles } from '../../grading/learner-files.ts'
 import { plural } from '../../lib/plural.ts'
-import { lock } from '../database/lock.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
-import { standingsChanged } from '../grades/changes.ts'
+import { submissionChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { markOf } from '../grades/facts.ts'
 import { listFailedChecks } from '../grades/result-summary.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
-import { listGroupCopies } from '../groups/hand-in.ts'
+import { selectSameHandIn } from '../groups/holders.ts'
 import { textField } from '../http/fields.ts'
 import { HttpError, notFound, route, type Call } from '../http/route.ts'
 import { lessonsOfClass } from '../lessons/class-view.ts'
@@ -75,17 +75,11 @@ async function listChangedFiles(
 }
 
 /** `db` is a transaction. */
-async function recordMark(
-  call: Call<'staff', z.infer<typeof markSchema>>,
-  db: Db,
-  user: string,
-  lesson: string,
-): Promise<void> {
+async function recordMark(call: Call<'staff', z.infer<typeof markSchema>>, db: Db): Promise<void> {
+  const [user, lesson] = [(await requireLearnerParam(call)).id, requireSyllabusEntryParam(call).id]
   const [{ school, caller }, class_id] = [call, call.inClass.id]
   const { submission, items, adjustment, text, comments, follows } = call.body
-  await lock(db, `marks ${class_id} ${lesson}`)
-  const standingOf = (whose: string) => loadExplainedStanding({ ...school, db }, class_id, whose, lesson)
-  const { standing, facts } = await standingOf(user)
+  const { standing, facts } = await loadExplainedStanding({ ...school, db }, class_id, user, lesson)
   if ((facts.mark?.revision ?? 0) !== follows) {
     const by = facts.mark && (await loadMark(db, facts.mark.revision)).by
     throw new HttpError(409, `${by ?? 'Somebody'} has just marked this, so nothing was saved.`)
@@ -103,15 +97,18 @@ async function recordMark(
   const summary = rubric
     ? `Marked: ${pointsOfMark(rubric, choice)} of ${plural(rubric.pointsMax, 'point')}.`
     : 'Commented on the code.'
-  for (const { id: submission_id, user_id } of await listGroupCopies(db, class_id, submission)) {
-    if (user_id !== user && (await standingOf(user_id)).standing.best !== submission_id) continue
-    const row = { class_id, user_id, lesson, author_id: caller.id }
+  const row = { class_id, lesson, author_id: caller.id }
+  // Whoever has left the group has a personal copy, which gets the mark too.
+  for (const { id } of await selectSameHandIn(db, submission)
+    .where('class_id', '=', class_id)
+    .orderBy('id')
+    .execute()) {
     await db
       .insertInto('marks')
-      .values({ ...row, submission_id, choice: JSON.stringify(choice), feedback, at: new Date(school.now()) })
+      .values({ ...row, submission_id: id, choice: JSON.stringify(choice), feedback, at: new Date(school.now()) })
       .execute()
-    await recordEvents(db, school.now(), [{ ...row, kind: 'mark', text: summary }])
-    await standingsChanged(school, db, { classId: class_id, lesson, user: user_id })
+    for (const user_id of await submissionChanged(school, db, id))
+      await recordEvents(db, school.now(), [{ ...row, user_id, kind: 'mark', text: summary }])
   }
 }
 
@@ -144,15 +141,13 @@ export const MARK_ROUTES = [
       }
     },
   }),
-  route({
+  action({
     method: 'PUT',
     path: PATH,
     access: 'staff',
     limit: LIMITS.submission,
     body: markSchema,
-    async handle(call) {
-      const [user, lesson] = [(await requireLearnerParam(call)).id, requireSyllabusEntryParam(call).id]
-      await call.school.db.transaction().execute((db) => recordMark(call, db, user, lesson))
-    },
+    what: 'mark',
+    act: recordMark,
   }),
 ]

@@ -11,9 +11,9 @@ type Member = { class_id: string; user_id: string }
 const NOTHING: SeenGrade = { work: '', grade: '', words: '' }
 const HELD = 'held'
 
-function describe(own: OwnStanding, facts: Facts, answers: number): SeenGrade {
-  const mark = markOf(facts, own.best)
-  const words = [own.comment, own.isHeld ? 0 : (mark?.revision ?? 0), own.regrade?.at ?? 0, answers]
+function describe(own: OwnStanding, facts: Facts, answers: number, aliases: Record<number, number>): SeenGrade {
+  const mark = markOf(facts, own.best)?.revision ?? 0
+  const words = [own.comment, own.isHeld ? 0 : (aliases[mark] ?? mark), own.regrade?.at ?? 0, answers]
   return {
     work: own.isHeld && own.submissions.length > 0 ? HELD : (own.best ?? ''),
     grade: own.isExcused ? 'excused' : own.points === null ? '' : `${own.points}/${own.pointsMax}`,
@@ -38,7 +38,7 @@ export async function withNews(
 ): Promise<OwnStanding[]> {
   const stored = await db
     .selectFrom('seen_grades')
-    .select(['lesson', 'seen'])
+    .select(['lesson', 'seen', 'mark_aliases'])
     .where((is) => is.and(member))
     .execute()
   const questions = db
@@ -48,8 +48,8 @@ export async function withNews(
   const answered = await questions.where('answer', 'is not', null).execute()
   const changed: (Member & { lesson: string; seen: string })[] = []
   const marked = standings.map(([own, facts]) => {
-    const now = describe(own, facts, answered.filter(({ lesson }) => lesson === own.lesson).length)
-    const seen = stored.find(({ lesson }) => lesson === own.lesson)?.seen ?? NOTHING
+    const { seen = NOTHING, mark_aliases = {} } = stored.find(({ lesson }) => lesson === own.lesson) ?? {}
+    const now = describe(own, facts, answered.filter(({ lesson }) => lesson === own.lesson).length, mark_aliases)
     if (isDeepStrictEqual(now, seen)) return own
     const news = hashOf(JSON.stringify([own.lesson, now]))
     if (isNews(now, seen) && !acknowledged.includes(news)) return { ...own, news }

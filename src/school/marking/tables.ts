@@ -21,7 +21,7 @@ export interface SeenGrade {
 export interface MarkingTables {
   /** A null `rubric` removes it. */
   rubrics: Logged & { rubric: ColumnType<Rubric | null, string | null, never> }
-  marks: Logged & { user_id: string; submission_id: string; choice: Json<MarkChoice>; feedback: Json<Feedback> }
+  marks: Logged & { submission_id: string; choice: Json<MarkChoice>; feedback: Json<Feedback> }
   /** `author_id`: who has answered. */
   grade_questions: {
     id: Generated<string>
@@ -34,5 +34,12 @@ export interface MarkingTables {
     answered_at: Date | null
     author_id: string | null
   }
-  seen_grades: { class_id: string; user_id: string; lesson: string; seen: Json<SeenGrade> }
+  seen_grades: {
+    class_id: string
+    user_id: string
+    lesson: string
+    seen: Json<SeenGrade>
+    /** For a mark that has been stored again under another id: the id by which this learner knows it. */
+    mark_aliases: ColumnType<Record<number, number>, never, never>
+  }
 }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { sql } from 'kysely'
 import type { MarkChoice, Rubric } from '../../contract/school-marking.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
 import type { Db } from '../database/tables.ts'
@@ -22,31 +23,21 @@ function translateMark({ items, adjustment }: MarkChoice, from: Rubric, to: Rubr
   return next
 }
 
+const isSameChoice = (one: MarkChoice, other: MarkChoice): boolean =>
+  one.adjustment === other.adjustment && isDeepStrictEqual(new Set(one.items), new Set(other.items))
+
 /** Call it once the records have moved. `here`, `there`: the old class before that, and the new one after. */
-export async function moveMarks(
-  db: Db,
-  { to, user, author, at }: Move,
-  here: LearnerState,
-  there: LearnerState,
-): Promise<void> {
-  for (const [lesson, { mark }] of here.facts) {
-    // The new class may have a later mark of its own.
-    if (mark === null || there.facts.get(lesson)?.mark?.revision !== mark.revision) continue
-    const [before, after] = [here.rubricOf(lesson), there.rubricOf(lesson)]
+export async function moveMarks(db: Db, { author, at }: Move, here: LearnerState, there: LearnerState): Promise<void> {
+  for (const [lesson, { handIns }] of here.facts) {
+    const [before, after] = [here.rubricOf(lesson), there.syllabus.has(lesson) ? there.rubricOf(lesson) : null]
     if (before === null || after === null) continue
-    const choice = translateMark(mark, before, after)
-    if (choice.adjustment === mark.adjustment && isDeepStrictEqual(new Set(choice.items), new Set(mark.items))) continue
-    const { feedback } = await db
-      .selectFrom('marks')
-      .select('feedback')
-      .where('id', '=', mark.revision)
-      .executeTakeFirstOrThrow()
-    await db
-      .insertInto('marks')
-      .values({
-        ...{ class_id: to, user_id: user, lesson, submission_id: mark.submission, author_id: author, at },
-        ...{ choice: JSON.stringify(choice), feedback: JSON.stringify(feedback) },
-      })
-      .execute()
+    const marks = handIns.flatMap(({ mark }) => mark ?? []).sort((a, b) => a.revision - b.revision)
+    const first = marks.findIndex((mark) => !isSameChoice(mark, translateMark(mark, before, after)))
+    // The later ones are stored again too, so that the latest stays the latest.
+    for (const mark of first === -1 ? [] : marks.slice(first))
+      await sql`insert into marks (class_id, lesson, submission_id, choice, feedback, at, author_id)
+        select class_id, lesson, submission_id, ${JSON.stringify(translateMark(mark, before, after))}::text::json, feedback,
+          ${at}::timestamptz, ${author}::uuid
+        from marks where id = ${mark.revision}`.execute(db)
   }
 }

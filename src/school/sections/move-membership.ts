@@ -26,7 +26,7 @@ export async function moveMembership(db: Db, move: Move, target: string): Promis
   const memberOf = (class_id: string) =>
     db
       .selectFrom('members')
-      .select(['accommodation', 'group_name'])
+      .select('accommodation')
       .where((is) => is.and({ class_id, user_id }))
       .executeTakeFirstOrThrow()
   const [here, there] = [await memberOf(from), await memberOf(to)]
@@ -40,11 +40,7 @@ export async function moveMembership(db: Db, move: Move, target: string): Promis
     .where((is) => is.and({ class_id: to, user_id }))
     .execute()
   await unenrol(db, from, user_id, at.getTime(), to)
-  return [
-    ...(here.group_name === null ? [] : [`They leave the group “${here.group_name}”, and keep what it has handed in.`]),
-    ...(await moveRosterEntry(db, move, target)),
-    ...(await leavePlatform(db, move, target)),
-  ]
+  return [...(await moveRosterEntry(db, move, target)), ...(await leavePlatform(db, move, target))]
 }
 
 async function moveRosterEntry(db: Db, { user, from, to }: Move, target: string): Promise<string[]> {

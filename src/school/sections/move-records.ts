@@ -47,6 +47,8 @@ export async function moveRecords(db: Db, move: Move): Promise<void> {
     }
     await sql`update ${sql.id(name)} set class_id = ${to} where ${moves}`.execute(db)
   }
+  await sql`update marks set class_id = ${to} where class_id = ${from}
+    and submission_id in (select id from submissions where class_id = ${to} and user_id = ${user})`.execute(db)
   if (merged.length > 0) await db.insertInto('decisions').values(merged).execute()
   // Applying the old class's regrade must not change grades in the new one.
   await sql`delete from regrade_results using regrades, submissions one

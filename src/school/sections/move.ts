@@ -8,9 +8,10 @@ import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { settleDefences } from '../defences/end.ts'
 import { settleAllSittings } from '../exams/end-sitting.ts'
-import { factsChanged, learnersChanged } from '../grades/changes.ts'
+import { factsChanged, learnersChanged, workArrived } from '../grades/changes.ts'
 import { tryOut } from '../grades/effects.ts'
 import { recordEvents } from '../grades/events.ts'
+import { leaveGroups } from '../groups/leave.ts'
 import { authoriseCaller } from '../http/authorisation.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, notFound, requireUuid, route, type Call } from '../http/route.ts'
@@ -49,10 +50,13 @@ async function moveLearner(
   await refuseUnlessMovable(db, move, target)
   // A former learner returns for a moment, so that their grades are worked out as anybody's are.
   await enrol(db, from, user, 'learner', now)
+  const group = await leaveGroups(school, db, from, user)
 
   const here = await readLearnerState(school, db, from, user)
   await moveRecords(db, move)
   const notes = await moveMembership(db, move, target)
+  if (group !== null)
+    notes.unshift(`They leave the group “${group}”, and keep what it has handed in. So do the others.`)
   await moveMarks(db, move, here, await readLearnerState(other, db, to, user))
   const effect = describeMove(here, await readLearnerState(other, db, to, user), target, now)
 
@@ -65,6 +69,7 @@ async function moveLearner(
   ])
   await factsChanged(db, { classId: to, user })
   await queueScores(other, db, { classId: to, user })
+  await workArrived(other, db, to, user)
   await learnersChanged(school, db, from)
   await learnersChanged(other, db, to)
   return { ...effect, notes: [...effect.notes, ...notes] }

@@ -4,7 +4,7 @@ import type { Db } from '../database/tables.ts'
 import { HttpError } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
-import { standingsChanged } from '../grades/changes.ts'
+import { submissionChanged } from '../grades/changes.ts'
 import { fingerprintFiles } from '../grades/result-summary.ts'
 
 export interface NewSubmission {
@@ -48,7 +48,7 @@ export async function enqueueSubmission(
     .values({ ...work, files: JSON.stringify(files), at: new Date(at), fingerprint })
     .execute()
   // [SC110] Overdue work stops counting as 0 while it waits for the grader, on the platform too.
-  await standingsChanged(school, db, { classId: work.class_id, lesson: work.lesson, user: work.user_id })
+  await submissionChanged(school, db, work.id)
   // Everybody's first submission goes before anybody's second.
   await school.queue.send(db, 'grade', { submission: work.id }, { priority: -waiting, group: { id: work.user_id } })
 }

@@ -10,7 +10,7 @@ const GIVEN_UP = 'the grader was interrupted too often. This does not count as a
  */
 export async function requeueOrphans(school: School): Promise<void> {
   // One statement sees submissions and jobs at the same moment. pg-boss orders the states from created to failed.
-  const { rows } = await sql<{ id: string; user_id: string; is_exhausted: boolean }>`
+  const { rows } = await sql<{ id: string; user_id: string | null; is_exhausted: boolean }>`
     with jobs as not materialized (select data->>'submission' as id, state from pgboss.job where name = 'grade')
     select id, user_id, id::text in (select id from jobs where state = 'failed') as is_exhausted
     from submissions as one
@@ -19,6 +19,6 @@ export async function requeueOrphans(school: School): Promise<void> {
   for (const { id, user_id, is_exhausted } of rows) {
     school.log.warn({ submission: id }, is_exhausted ? 'a job has used up its attempts' : 'a job was lost')
     if (is_exhausted) await recordGrade(school, id, '', ungraded(GIVEN_UP))
-    else await school.queue.send(school.db, 'grade', { submission: id }, { group: { id: user_id } })
+    else await school.queue.send(school.db, 'grade', { submission: id }, { group: { id: user_id ?? id } })
   }
 }

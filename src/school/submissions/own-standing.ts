@@ -7,7 +7,7 @@ import { isPassed } from '../grades/pass.ts'
 import { isHeld, withoutHeldResult } from '../grades/release.ts'
 import { computeLateness } from '../grades/standing.ts'
 import { listExplainedStandings, type ExplainedStanding } from '../grades/standings.ts'
-import { listPartners } from '../groups/hand-in.ts'
+import { listPartners } from '../groups/holders.ts'
 import { withNews } from '../marking/notices.ts'
 import type { School } from '../school.ts'
 
@@ -34,14 +34,12 @@ export async function ownStandings(
     .execute()
   const reopened = await listReopened(school.db, { class_id, user_id }, school.now())
   const all = await listExplainedStandings(school, class_id, user_id)
-  const partners = all.some(({ standing }) => standing.isGroupWork)
-    ? await listPartners(school.db, class_id, user_id)
-    : []
+  const partnersIn = await listPartners(school.db, class_id, user_id)
   const standings = all.map((explained) => {
     const own = ownStanding(explained, school.now())
     if (running.some(({ lesson }) => lesson === own.lesson)) own.isSitting = true
     if (reopened.includes(own.lesson)) own.isReopened = true
-    if (own.isGroupWork) own.partners = partners.map(({ name }) => name)
+    if (own.isGroupWork) own.partners = partnersIn(own.lesson)
     const last = regrades.find(({ lesson }) => lesson === own.lesson)
     const isReplaced = own.isOverridden || own.isExcused || (own.handedIn ?? 0) > (last?.at.getTime() ?? 0)
     if (last && !own.isHeld && !isReplaced) own.regrade = { at: last.at.getTime(), text: last.text }

@@ -1,6 +1,6 @@
 import type { Grade } from '../../grading/grader.ts'
 import type { School } from '../school.ts'
-import { standingsChanged } from '../grades/changes.ts'
+import { submissionChanged } from '../grades/changes.ts'
 import { toResultColumns } from '../grades/result-summary.ts'
 
 export const ungraded = (problem: string): Grade => ({ points: 0, pointsMax: 0, problem, isUngraded: true, checks: [] })
@@ -13,9 +13,9 @@ export async function recordGrade(school: School, id: string, key: string, grade
       .set(toResultColumns(key, grade, { checks }))
       .where('id', '=', id)
       .where('key', 'is', null)
-      .returning(['class_id as classId', 'user_id as user', 'lesson'])
+      .returning('lesson')
       .executeTakeFirst()
-    if (change) await standingsChanged(school, trx, change)
+    if (change) await submissionChanged(school, trx, id)
     return change
   })
   if (recorded) school.log.info({ submission: id, lesson: recorded.lesson, points: grade.points }, 'graded')

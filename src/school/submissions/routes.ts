@@ -6,9 +6,6 @@ import type { Submission } from '../../contract/school.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { explainEarlierEdition } from '../../grading/exam-rules.ts'
-import { lock } from '../database/lock.ts'
-import { loadClassRules } from '../grades/class-policies.ts'
-import { copyHandIn, listPartners } from '../groups/hand-in.ts'
 import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { toLearnerSubmission } from './result-for-learner.ts'
@@ -21,7 +18,7 @@ import { findSittingRecord } from '../../grading/replay-sitting.ts'
 
 async function loadOwnSubmission({ school, inClass, caller }: Call<'member'>, id: string): Promise<Submission> {
   const found = await school.db
-    .selectFrom('submissions')
+    .selectFrom('held_submissions')
     .select(['id', 'lesson', 'at', 'grade'])
     .where((is) => is.and({ id, class_id: inClass.id, user_id: caller.id }))
     .executeTakeFirst()
@@ -72,14 +69,7 @@ export const SUBMISSION_ROUTES = [
         at: call.arrivedAt,
         files: sitting ? { [SITTING_FILE]: body.files[SITTING_FILE] ?? '' } : overlay(selectServiceFiles(body.files)),
       }
-      const { isGroupWork } = (await loadClassRules(school.db, inClass.id))(school.syllabus.get(body.lesson)!).scheme
-      await school.db.transaction().execute(async (db) => {
-        const partners = isGroupWork && !sitting ? await listPartners(db, inClass.id, caller.id) : []
-        // Partners who hand in together would otherwise each wait for the other's rows.
-        if (partners.length > 0) await lock(db, `group work ${inClass.id}`)
-        await enqueueSubmission(school, db, work)
-        for (const partner of partners) await copyHandIn(school, db, id, partner.id)
-      })
+      await school.db.transaction().execute((db) => enqueueSubmission(school, db, work))
       return loadOwnSubmission(call, id)
     },
   }),

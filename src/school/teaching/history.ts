@@ -5,6 +5,7 @@ import type { Db, Tables } from '../database/tables.ts'
 import { rowToDecision } from '../grades/facts.ts'
 import { rowToPolicy } from '../grades/class-policies.ts'
 import type { Summary } from '../grades/tables.ts'
+import { listPartners } from '../groups/holders.ts'
 import { parseListOffset, getQueryParam } from '../http/fields.ts'
 import { requireUuid, route } from '../http/route.ts'
 
@@ -116,7 +117,7 @@ const resultText = (summary: Summary | null): string =>
 async function submissions({ db, classId, user, lesson }: Sought): Promise<Unnamed[]> {
   if (user === '') return []
   const own = db
-    .selectFrom('submissions as one')
+    .selectFrom('held_submissions as one')
     .where((is) => is.and({ 'one.class_id': classId, 'one.user_id': user, ...(lesson && { 'one.lesson': lesson }) }))
   const regrades = await own
     .innerJoin('regrade_results as result', 'submission_id', 'one.id')
@@ -126,18 +127,18 @@ async function submissions({ db, classId, user, lesson }: Sought): Promise<Unnam
     .orderBy('applied_at', 'desc')
     .execute()
   const handIns = await own
-    .leftJoin('submissions as original', 'original.id', 'one.group_hand_in')
-    .select(['one.id', 'one.lesson', 'one.at', 'one.summary', 'one.group_hand_in', 'original.user_id as sender'])
+    .select(['one.id', 'one.lesson', 'one.at', 'one.summary', 'sender_id'])
     .orderBy('one.at', 'desc')
     .execute()
+  const partnersIn = await listPartners(db, classId, user)
   return [
     ...regrades.map((row): Unnamed => {
       const text = `A submission went from ${resultText(row.replaced_summary)} to ${resultText(row.summary)}.`
       return { ...loggedIn(row), user, kind: 'regrade', text }
     }),
-    ...handIns.map(({ id, summary, group_hand_in, sender, ...row }): Unnamed => {
+    ...handIns.map(({ id, summary, sender_id: author, ...row }): Unnamed => {
       const first = regrades.findLast((regrade) => regrade.id === id)?.replaced_summary ?? summary
-      const [author, how] = group_hand_in === null ? [user, 'Handed in'] : [sender, 'Handed in for the group']
+      const how = author === user && partnersIn(row.lesson).length === 0 ? 'Handed in' : 'Handed in for the group'
       return {
         ...row,
         author,

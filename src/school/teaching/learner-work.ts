@@ -42,7 +42,7 @@ function queriesFor({ school: { db }, inClass }: Call<'staff'>, user: string, le
       .select(OF_RUN)
       .where((is) => is.and(cell)),
     submissions: db
-      .selectFrom('submissions')
+      .selectFrom('held_submissions')
       .select(['id', 'at', 'grade'])
       .where((is) => is.and(cell))
       .where('key', 'is not', null),

@@ -4,6 +4,7 @@ import type { Roster } from '../../contract/school-teach.ts'
 import { newRecoveryCodes } from '../accounts/recovery-codes.ts'
 import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
+import { leaveGroups } from '../groups/leave.ts'
 import { requireUuid, notFound, HttpError, route, type Caller } from '../http/route.ts'
 import { describeFormerLearners } from './former-learners.ts'
 import { requireLearnerParam } from './path-params.ts'
@@ -45,6 +46,7 @@ export const MEMBER_ROUTES = [
     what: 'removal of a member',
     async act({ school, inClass, caller, params }, db) {
       const user = requireUuid(params['user'], 'member')
+      await leaveGroups(school, db, inClass.id, user)
       const role = await unenrol(db, inClass.id, user, school.now())
       if (role === undefined) throw notFound('member')
       if (role === 'instructor' && !caller.isOwner)
@@ -71,6 +73,7 @@ export const MEMBER_ROUTES = [
       if (present === role) return
       if (present === 'instructor' && !caller.isOwner)
         throw new HttpError(403, 'Only the school’s owner can change an instructor’s role.')
+      await leaveGroups(school, db, member.class_id, member.user_id)
       await db
         .updateTable('members')
         .set({ role })

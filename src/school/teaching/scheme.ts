@@ -6,6 +6,7 @@ import type { ClassEffect, ClassScheme, SchemeChange } from '../../contract/scho
 import { plural } from '../../lib/plural.ts'
 import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
+import { factsChanged } from '../grades/changes.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { loadClassRules } from '../grades/class-policies.ts'
 import { previewForClass } from '../grades/effects.ts'
@@ -81,7 +82,9 @@ async function recordScheme(
       .execute()
     const changed = (Object.keys(change) as (keyof LessonScheme)[]).filter((key) => next[key] !== present[key])
     if (changed.length > 0) events.push({ ...event, lesson, text: changed.map((key) => describe(key, next)).join(' ') })
-    if (next.release !== present.release) await queueScores(school, db, { classId: class_id, lesson })
+    const isRegrouped = next.isGroupWork !== present.isGroupWork
+    if (isRegrouped) await factsChanged(db, { classId: class_id })
+    if (isRegrouped || next.release !== present.release) await queueScores(school, db, { classId: class_id, lesson })
   }
   if (dropLowest !== undefined && dropLowest !== (await loadDropLowest({ ...school, db }, class_id))) {
     await db.updateTable('classes').set({ drop_lowest: dropLowest }).where('id', '=', class_id).execute()

@@ -3,7 +3,7 @@ import type { SimilarPair } from '../../contract/school-teach.ts'
 import { findSimilarInThread, listLessonPrograms, extractLearnerProgram } from '../../grading/compare-submissions.ts'
 import { toPerson } from '../classes/learners.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
-import { findGroupHandIns } from '../groups/hand-in.ts'
+import { loadOriginals } from '../groups/holders.ts'
 import { HttpError, route } from '../http/route.ts'
 import { requireLessonParam } from './path-params.ts'
 
@@ -18,17 +18,21 @@ export const SIMILAR_ROUTE = route({
   async handle(call): Promise<SimilarPair[]> {
     const [{ db, syllabus }, graded] = [call.school, requireLessonParam(call)]
     if (graded.lesson.sitting) throw new HttpError(422, 'Sittings are not compared: each has its own tasks.')
-    const { lessons, rows } = await computeClassGrades(db, call.inClass.id, [syllabus.get(graded.lesson.id)!])
-    // [SC120] A group's hand-in is compared once. Its copies would make what another group has taken look common.
-    const originals = await findGroupHandIns(db, call.inClass.id, graded.lesson.id)
+    const { rows } = await computeClassGrades(db, call.inClass.id, [syllabus.get(graded.lesson.id)!])
+    // [SC120] A group's hand-in is compared once. Otherwise, it would make what another group has taken look common.
+    const originalOf = await loadOriginals(db, call.inClass.id, graded.lesson.id)
     const counting = rows.flatMap(({ learner, standings: [own] }) =>
       own!.best === null ? [] : [[own!.best, learner] as const],
     )
-    const authors = new Map(
-      [...Map.groupBy(counting, ([best]) => originals.get(best) ?? best).values()].map(([first]) => first!),
+    const authors = new Map([...Map.groupBy(counting, ([best]) => originalOf(best)).values()].map(([first]) => first!))
+    const seats = db
+      .selectFrom('group_members')
+      .select(['user_id', 'group_name'])
+      .where('class_id', '=', call.inClass.id)
+    const groups = new Map(
+      (await seats.where('lesson', '=', graded.lesson.id).execute()).map((one) => [one.user_id, one.group_name]),
     )
-    const groupOf = (submission: string): string =>
-      (lessons[0]!.blank.isGroupWork && authors.get(submission)!.group) || submission
+    const groupOf = (submission: string): string => groups.get(authors.get(submission)!.id) ?? submission
     const [ids, handedIn] = [[...authors.keys()], [] as { learner: string; program: string }[]]
     while (ids.length > 0) {
       const some = db.selectFrom('submissions').select(['id', 'files']).where('id', 'in', ids.splice(0, AT_A_TIME))

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'vitest'
-import type { ClassEffect, GroupChange, WithdrawalEffects } from '../../../src/contract/school-scheme.ts'
+import type { ClassEffect, WithdrawalEffects } from '../../../src/contract/school-scheme.ts'
 import { gradeOf, isExam, schemeOf, takesWork, type Lesson, type Scheme } from './model.ts'
 import { expectClassEffect } from './previews.ts'
 import type { Student } from './section.ts'
@@ -96,7 +96,12 @@ export async function joinGroup(term: Term, student: Student, group: string | nu
   student.group = group
   for (const isPreview of [true, false]) {
     const body = { groups: { [student.account.id!]: group }, isPreview }
-    const { moved, gains } = await term.json<GroupChange>(term.owner, 'PUT', `${term.path}/groups`, body)
+    const { moved, gains } = await term.json<{ moved: number; gains: { points: number | null }[] }>(
+      term.owner,
+      'PUT',
+      `${term.path}/groups`,
+      body,
+    )
     expect([moved, gains.map(({ points }) => points)]).toEqual([1, gained])
   }
 }

@@ -144,7 +144,7 @@ export function rulesText(standing: OwnStanding, { withPrice = true } = {}): str
     date !== '' && `${date}.`,
     isAtStake && ((withPrice && latePriceText(standing)) || (standing.due !== null && penaltyText(standing))),
     attemptsText(standing),
-    isAtStake && groupText(standing),
+    groupText(standing),
     standing.isHeld === true && releaseText(standing),
   )
 }

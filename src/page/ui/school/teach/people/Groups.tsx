@@ -1,16 +1,21 @@
 import { useState } from 'react'
-import { MAX_GROUP_SIZE, type GroupChange } from '../../../../../contract/school-scheme.ts'
+import {
+  followsByDefault,
+  MAX_GROUP_SIZE,
+  type ClassGroups,
+  type GroupLesson,
+} from '../../../../../contract/school-scheme.ts'
 import type { Member } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Button, classes } from '../../../design/index.ts'
 import { Field, Form, Problem } from '../../parts.tsx'
+import { useResource } from '../../use-resource.ts'
 import { useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
-import { Card, Warning } from '../controls.tsx'
+import { Card, Tick } from '../controls.tsx'
 import { DraftDialog } from '../DraftDialog.tsx'
-import { ChangeTable } from '../effects/ChangeTable.tsx'
 import { usePreview } from '../effects/use-preview.ts'
-import { nameAndNumber, numberedName } from '../format-text.ts'
+import { nameAndNumber } from '../format-text.ts'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import styles from './people.module.css'
@@ -62,14 +67,18 @@ function GroupsDialog({ learners, onChange, onClose }: { learners: Member[]; onC
   const path = `${useClass().path}/groups`
   const [names, setNames] = useState<Names>({})
   const groups = Object.fromEntries(Object.entries(names).map(([id, name]) => [id, name.trim() || null]))
-  const { effect, problem } = usePreview<GroupChange>(path, Object.keys(groups).length > 0 ? { groups } : null)
+  const { data, problem: notLoaded } = useResource<ClassGroups>(path)
+  // Until a tick is changed, the school decides, and so also covers a lesson whose first hand-in arrives meanwhile.
+  const [lessons, setLessons] = useState<string[]>()
+  const isEdited = Object.keys(groups).length > 0 || lessons !== undefined
+  const { problem } = usePreview(path, isEdited ? { groups, lessons } : null)
   const save = async () => {
-    await school.request('PUT', path, { groups })
+    await school.request('PUT', path, { groups, lessons })
     onChange()
     closeDialog(onClose)
   }
   return (
-    <DraftDialog title="Groups" isEdited={Object.keys(names).length > 0} onClose={onClose}>
+    <DraftDialog title="Groups" isEdited={isEdited} onClose={onClose}>
       <div className={common.stack}>
         <Form
           button="Draw groups for the rest"
@@ -97,28 +106,49 @@ function GroupsDialog({ learners, onChange, onClose }: { learners: Member[]; onC
             />
           ))}
         </div>
-        <Problem text={problem} />
         <p className={common.soft}>
-          Learners with the same group name work together. Whoever changes group keeps their grades.
+          Learners with the same group name work together. Whoever changes group takes along what they have handed in
+          themselves, loses the rest of their old group’s work, and gets that of the new one.
         </p>
-        {effect !== undefined && effect.gains.length > 0 && (
-          <ChangeTable
-            label="Grades from work that the group has handed in"
-            headings={['Gets the group’s work', 'Now', 'Afterwards']}
-            rows={effect.gains.map(({ learner, title, points, pointsMax }, i) => ({
-              key: String(i),
-              name: `${numberedName(learner)}: ${title}`,
-              before: 'No hand-in',
-              after: points === null ? 'No grade yet' : `${points} of ${pointsMax}`,
-              gain: 1,
-            }))}
-          />
+        {data !== undefined && data.lessons.length > 0 && (
+          <LessonTicks all={data.lessons} chosen={lessons} onChange={setLessons} />
         )}
-        {effect !== undefined && effect.gains.length > 0 && (
-          <Warning>Leaving the group does not take this work away again. You could only override its points.</Warning>
-        )}
+        <Problem text={problem || notLoaded} />
         <Form button="Save the groups" isPrimary onSubmit={save} />
       </div>
     </DraftDialog>
+  )
+}
+
+interface LessonTicksProps {
+  all: GroupLesson[]
+  chosen: string[] | undefined
+  onChange(chosen: string[]): void
+}
+
+function hintOf({ isKept, isOver }: GroupLesson): string {
+  if (isKept) return 'It has kept earlier groups. Tick it only to replace them with those above.'
+  return isOver ? 'It is over. Tick it only if its groups were wrong.' : 'Untick it if it is finished.'
+}
+
+/** [SC153] */
+function LessonTicks({ all, chosen, onChange }: LessonTicksProps) {
+  const ticked = chosen ?? all.filter(followsByDefault).map(({ lesson }) => lesson)
+  return (
+    <fieldset className={common.fieldset}>
+      <legend>Apply these groups to the work already handed in for</legend>
+      {all.map((one) => (
+        <Tick
+          key={one.lesson}
+          label={one.title}
+          hint={hintOf(one)}
+          checked={ticked.includes(one.lesson)}
+          onChange={({ target }) =>
+            onChange(target.checked ? [...ticked, one.lesson] : ticked.filter((id) => id !== one.lesson))
+          }
+        />
+      ))}
+      <p className={common.soft}>A lesson without a tick keeps the groups that it has now, also for late work.</p>
+    </fieldset>
   )
 }
