@@ -6,12 +6,14 @@ import { loadLesson } from '../../course/lesson/load.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
 import { loadGradedLessons } from '../../grading/course.ts'
+import { isOfficialExam } from '../../grading/exam-rules.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../../grading/grading-yaml.ts'
 import { courseCopy } from './course-copy.ts'
 import { inFolder } from './folders.ts'
 import { COURSE, WITHHELD, type Manifest } from './manifest.ts'
 import { TRAITS, type Platform } from './platforms.ts'
 import { fetchPackages } from './python-packages.ts'
+import { refuseUnappliedRules } from './refuse-rules.ts'
 import { timeLimit } from './time-limit.ts'
 import { withheldChecks } from './withheld.ts'
 
@@ -51,6 +53,8 @@ export async function collectAutograderContents(
             .lessons.map((one) => one.id)
             .filter((other) => other !== id),
         ])
+  if (withheldDir !== undefined) await refuseUnappliedRules(withheldDir, loaded.lesson)
+  const { scheme, seeds: sittingSeeds, editions } = withheld.policy(id)
   const { randomRuns, minutes } = timeLimit((await lessons.with(withheld)).get(id)!, platform)
   const manifest: Manifest = {
     format: 'faultline-autograder',
@@ -62,8 +66,9 @@ export async function collectAutograderContents(
     scale: 1,
     packages: await fetchPackages(loaded.lesson),
     withheldSeeds: withheld.seeds.filter((seed) => !sitting && !seeds.includes(seed)),
-    sittingSeeds: sitting && withheld.policy(id).seeds,
-    editions: sitting && withheld.policy(id).editions,
+    sittingSeeds,
+    editions,
+    release: scheme.release ?? (isOfficialExam(loaded.lesson) ? 'on-request' : undefined),
   }
   const { files: copy, packageLists } = await courseCopy(folder, loaded, exposure !== null)
   const files = {

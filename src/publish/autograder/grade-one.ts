@@ -29,7 +29,7 @@ export function gradeOne(autograder: string, manifest: Manifest, submission: str
       fs.cpSync(path.join(autograder, WITHHELD), path.join(temp, WITHHELD), { recursive: true })
     }
     const sittingSeeds = seed === undefined ? undefined : { [LEARNER]: seed }
-    const grading = gradingYaml(manifest.lesson, manifest.withheldSeeds, sittingSeeds, manifest.editions)
+    const grading = gradingYaml(manifest, sittingSeeds)
     writeFiles(path.join(temp, WITHHELD), { 'grading.yaml': grading })
     // Its output is captured: it may quote the learner, and GitHub reads commands from the log.
     const { signal, stderr, error } = spawnSync(

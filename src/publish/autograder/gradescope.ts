@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
+import type { Release } from '../../contract/scheme.ts'
 import { writeAtomic } from '../../node/system/files.ts'
 import { BROKEN, OK } from '../../node/errors.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
@@ -11,17 +12,16 @@ import { listGradeFailures, type Outcome } from './outcome.ts'
 /** results.json, as docs/specs.md in gradescope/autograder_samples defines it. */
 interface Test {
   name: string
-  status: 'passed' | 'failed'
+  status?: 'passed' | 'failed'
   score?: number
   max_score?: number
   output: string
-  visibility: 'visible' | 'after_published'
+  visibility: 'visible' | 'after_due_date' | 'after_published'
 }
 interface Results {
   score: number
   output: string
   tests: Test[]
-  extra_data: { graded: boolean }
 }
 
 /** Gradescope renders the overall output as HTML unless it is told otherwise. Only instructors may see stdout. */
@@ -32,54 +32,54 @@ const AS_TEXT = {
   stdout_visibility: 'hidden',
 } as const
 
-export function gradescopeResults({ points, pointsMax, notes, blocker, rows }: Feedback): Results & typeof AS_TEXT {
+const VISIBILITIES = { 'at-once': 'visible', deadline: 'after_due_date', 'on-request': 'after_published' } as const
+
+export function gradescopeResults(
+  { points, pointsMax, notes, blocker, rows }: Feedback,
+  release: Release = 'at-once',
+): Results & typeof AS_TEXT {
+  const visibility = VISIBILITIES[release]
   const tests = rows.map(({ name, passed, guard, withheld, text, points: score, pointsMax: max }): Test => ({
     name,
     status: passed ? 'passed' : 'failed',
     ...(guard ? {} : { score, max_score: max }),
     output: text,
-    visibility: withheld ? 'after_published' : 'visible',
+    visibility: withheld ? 'after_published' : visibility,
   }))
-  if (blocker) tests.unshift({ name: blocker.title, status: 'failed', output: blocker.text, visibility: 'visible' })
+  if (blocker) tests.unshift({ name: blocker.title, status: 'failed', output: blocker.text, visibility })
+  const results = { score: points, ...AS_TEXT, tests }
+  if (visibility !== 'visible') {
+    // [AG8] The overall output is always visible, and the notes say whether a sitting was passed.
+    if (notes.length > 0) tests.unshift({ name: 'Notes', output: notes.join('\n'), visibility })
+    return { ...results, output: 'Your work has arrived. You will see your result when it is released.' }
+  }
   // Gradescope hides the total while a test is hidden, because it would give away the test's result.
   const total = rows.some(({ withheld }) => withheld)
     ? 'Further checks count towards your score. You will see them when the grades are published.'
     : `${points} of ${pointsMax} points.`
-  return { score: points, output: [total, ...notes].join('\n'), ...AS_TEXT, tests, extra_data: { graded: true } }
+  return { ...results, output: [total, ...notes].join('\n') }
 }
-
-/** [AG5] Gradescope shows a message only together with a score, so the message says that this one is not a grade. */
-const notGraded = (problem: string): Results & typeof AS_TEXT => ({
-  score: 0,
-  ...AS_TEXT,
-  extra_data: { graded: false },
-  output:
-    'Your submission could not be graded, so the score of 0 says nothing about your work. ' +
-    'Fix the problem below and submit again, or ask your instructor.',
-  tests: [{ name: 'Not graded', status: 'failed', output: truncateMiddle(problem), visibility: 'visible' }],
-})
 
 /** Writes results/results.json under `root`, and returns the exit code. */
 export function reportToGradescope(
   outcome: Outcome,
-  { withheldSeeds }: Manifest,
+  { withheldSeeds, release }: Manifest,
   root: string,
   log: (line: string) => void,
 ): number {
   const file = path.join(root, 'results', 'results.json')
-  const write = (results: Results): void => writeAtomic(file, `${JSON.stringify(results, null, 2)}\n`)
-  if (outcome.kind === 'graded') {
-    write(gradescopeResults(buildFeedback(outcome.grade, withheldSeeds)))
-    const { points, pointsMax, sitting } = outcome.grade
-    const lines = [`${points} of ${pointsMax} points`, ...(sitting?.notes ?? []), ...listGradeFailures(outcome.grade)]
-    for (const line of lines) log(truncateMiddle(line))
-    return OK
+  if (outcome.kind !== 'graded') {
+    log(`Not graded: ${escapeControlChars(outcome.problem)}`)
+    // [AG5] Results need a score. Without them, Gradescope records an error, and refers the learner to the staff.
+    fs.rmSync(file, { force: true })
+    return BROKEN
   }
-  log(`Not graded: ${escapeControlChars(outcome.problem)}`)
-  if (outcome.kind === 'unusable') write(notGraded(outcome.problem))
-  // Without results, Gradescope records an error of the autograder, which is not the learner's fault.
-  else fs.rmSync(file, { force: true })
-  return outcome.kind === 'unusable' ? OK : BROKEN
+  const results = gradescopeResults(buildFeedback(outcome.grade, withheldSeeds), release)
+  writeAtomic(file, `${JSON.stringify(results, null, 2)}\n`)
+  const { points, pointsMax, sitting } = outcome.grade
+  const lines = [`${points} of ${pointsMax} points`, ...(sitting?.notes ?? []), ...listGradeFailures(outcome.grade)]
+  for (const line of lines) log(truncateMiddle(line))
+  return OK
 }
 
 const metadataSchema = z.object({

@@ -60,8 +60,9 @@ function notes({ manifest, packageLists, variants, isWithheld }: BuiltAutograder
   const isPublic = exposure !== null
   return [
     !isPublic && `Keep the zip private: it contains the solution${isWithheld ? ' and what you withhold' : ''}.`,
-    isWithheld &&
-      'Deadlines, penalties, attempts and overrides from grading.yaml do not apply: set them in Gradescope.',
+    !isPublic &&
+      'Work that gets no grade appears as an error of the autograder, whose output tells you why. Look for such ' +
+        'submissions before you publish the grades.',
     isPublic &&
       'Learners can read the checks, including hidden ones, and can tamper with a job in their own ' +
         'repository. For grades that count, clone the repositories and run faultline grade.',

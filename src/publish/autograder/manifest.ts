@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
+import { RELEASES } from '../../contract/scheme.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { PLATFORMS } from './platforms.ts'
 
@@ -27,6 +28,8 @@ const manifestSchema = z.object({
   sittingSeeds: z.record(z.string(), z.int()).optional(),
   /** [GR21] The earlier editions whose sittings count. */
   editions: z.array(z.string()).optional(),
+  /** When Gradescope shows the results; at once by default. */
+  release: z.enum(RELEASES).optional(),
 })
 
 /** What `faultline build --autograder` tells `faultline autograde`. */

@@ -51,7 +51,7 @@ export type Check = z.infer<typeof checkSchema>
 /** `notes`: how the submitted files were placed, and which were not used. */
 export type Grade = z.infer<typeof gradeSchema> & { notes?: string[] }
 
-/** There is no grade if the submission is `unusable`, which the learner can fix, or if the autograder is `broken`. */
+/** There is no grade if the submission is `unusable`, because it is unreadable or in doubt, or if the autograder is `broken`. */
 export type Outcome = { kind: 'graded'; grade: Grade } | { kind: 'unusable' | 'broken'; problem: string }
 
 /** The kernel sends SIGKILL to the largest process when a container runs out of memory. */

@@ -3,6 +3,7 @@ import type { Files } from '../../contract/files.ts'
 import { readFiles } from '../../course/lesson/load.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 import { inFolder } from './folders.ts'
+import type { Manifest } from './manifest.ts'
 
 /** Copies one lesson's withheld checks, in the layout of --withheld. */
 export async function withheldChecks(dir: string, lesson: string): Promise<Files> {
@@ -11,11 +12,6 @@ export async function withheldChecks(dir: string, lesson: string): Promise<Files
   return inFolder(`${lesson}/checks`, Object.assign({}, ...checks) as Files)
 }
 
-/** [AG3] The grading.yaml for one submission. It has only seeds and editions: deadlines and attempts are left to the platform. */
-export const gradingYaml = (
-  lesson: string,
-  seeds: number[],
-  sittingSeeds?: Record<string, number>,
-  editions?: string[],
-): string =>
-  stringify({ seeds, ...((sittingSeeds ?? editions) && { lessons: { [lesson]: { seeds: sittingSeeds, editions } } }) })
+/** [AG3] The grading.yaml for one submission. */
+export const gradingYaml = ({ lesson, withheldSeeds, editions }: Manifest, seeds?: Record<string, number>): string =>
+  stringify({ seeds: withheldSeeds, lessons: { [lesson]: { seeds, editions } } })

@@ -19,6 +19,7 @@ import { listFiles } from '../../../src/node/system/files.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { linter, readConfig } from '../../../tools/testing/lint-python.ts'
 import { course, lesson } from '../../cli/course.ts'
+import { gradingYaml } from '../../../src/publish/autograder/withheld.ts'
 import { folder } from '../../cli/faultline.ts'
 
 const made: (() => void)[] = []
@@ -142,11 +143,10 @@ describe('what learners must not read', () => {
     ).rejects.toThrow(/learners could read them/)
   })
 
-  it('[AG3] goes to Gradescope for this lesson only, without deadlines', async () => {
+  it('[AG3] goes to Gradescope for this lesson only', async () => {
     const dir = at({
       ...course(lesson(), lesson()),
-      'grading/grading.yaml':
-        'seeds: [2, 101]\nlessons:\n  01-hello: {due: "2020-01-01T00:00Z"}\n  02-hello: {attempts: 1}\n',
+      'grading/grading.yaml': 'seeds: [2, 101]\nlessons:\n  01-hello: {release: deadline}\n  02-hello: {attempts: 1}\n',
       'grading/01-hello/checks/test_more.py': '# one',
       'grading/02-hello/checks/test_more.py': '# two',
     })
@@ -155,10 +155,39 @@ describe('what learners must not read', () => {
       'gradescope',
       path.join(dir, 'grading'),
     )
-    expect(manifest.withheldSeeds).toEqual([101])
+    expect(manifest).toMatchObject({ withheldSeeds: [101], release: 'deadline' })
     expect(Object.entries(files).filter(([name]) => name.startsWith('withheld/'))).toEqual([
       ['withheld/01-part/01-hello/checks/test_more.py', '# one'],
     ])
+  })
+
+  it('[AG8] is refused with every rule that Gradescope would not get', async () => {
+    const rules = [
+      'due: 2020-01-01T00:00Z',
+      'overrides: {Learner One: {points: 1}}',
+      'weight: 2',
+      'seeds: {Learner One: 1}',
+    ]
+    const yaml = `drop_lowest: 1\nlessons:\n  01-hello:\n${rules.map((rule) => `    ${rule}\n`).join('')}`
+    const dir = at({ ...course(lesson()), 'grading/grading.yaml': yaml })
+    const collecting = collectAutograderContents(
+      { folder: path.join(dir, HELLO) },
+      'gradescope',
+      path.join(dir, 'grading'),
+    )
+    await expect(collecting).rejects.toMatchObject({
+      problems: [
+        { key: 'drop_lowest', line: 1 },
+        ...rules.map((rule, i) => ({ key: `lessons.01-hello.${rule.split(':')[0]}`, line: 4 + i })),
+      ],
+    })
+  })
+
+  it('[AG8] includes the result of an official exam, and the editions that count', async () => {
+    const dir = at({ 'grading.yaml': 'lessons: {04-exam: {editions: [abc]}}' })
+    const { manifest } = await collectAutograderContents({ folder: ours('08-capstone/04-exam') }, 'gradescope', dir)
+    expect(manifest.release).toBe('on-request')
+    expect(parse(gradingYaml(manifest)).lessons).toEqual({ '08-capstone/04-exam': { editions: ['abc'] } })
   })
 })
 

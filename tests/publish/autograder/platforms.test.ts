@@ -20,7 +20,7 @@ const BROKEN = 'from fastapi import FastAPI\n\napp = FastAPI(\n'
 describe.runIf(process.platform === 'linux')('an autograder', { timeout: 240_000 }, () => {
   const { dir, remove } = folder({
     ...course(lesson()),
-    'grading/grading.yaml': 'seeds: [101]\nlessons:\n  01-hello: {due: "2020-01-01T00:00Z", late: 0%}\n',
+    'grading/grading.yaml': 'seeds: [101]\n',
     'grading/01-hello/checks/test_more.py': WITHHELD,
     // Keeps setup.sh from changing this machine.
     'bin/apt-get': '#!/bin/sh\n',
@@ -70,17 +70,21 @@ describe.runIf(process.platform === 'linux')('an autograder', { timeout: 240_000
     remove()
   })
 
-  async function onGradescope(files: Files): Promise<any> {
+  function submit(files: Files): Promise<Ended> {
     for (const name of ['submission', 'results']) {
       fs.rmSync(at('root', name), { recursive: true, force: true })
       fs.mkdirSync(at('root', name))
     }
     writeFiles(at('root/submission'), files)
-    expect(await run(at('root'), ['./run_autograder'])).toMatchObject({ code: 0, stderr: '' })
+    return run(at('root'), ['./run_autograder'])
+  }
+
+  async function onGradescope(files: Files): Promise<any> {
+    expect(await submit(files)).toMatchObject({ code: 0, stderr: '' })
     return JSON.parse(read('root/results/results.json'))
   }
 
-  it('[AG3] [AG4] gives a lone correct file full marks on Gradescope, whatever the deadline', async () => {
+  it('[AG3] [AG4] gives a lone correct file full marks on Gradescope', async () => {
     const { score, tests, output } = await onGradescope({ 'main.py': SOLUTION, 'report.pdf': '%PDF' })
     expect([score, output]).toEqual([4, expect.stringContaining('report.pdf')])
     expect(tests.map(({ visibility }: any) => visibility)).toEqual(['visible', 'visible', 'after_published'])
@@ -101,11 +105,10 @@ describe.runIf(process.platform === 'linux')('an autograder', { timeout: 240_000
     })
   })
 
-  it('[AG5] says on Gradescope what it expected instead of an essay', async () => {
-    expect(await onGradescope({ 'essay.txt': 'Hello' })).toMatchObject({
-      extra_data: { graded: false },
-      tests: [{ name: 'Not graded', output: expect.stringContaining('main.py') }],
-    })
+  it('[AG5] gives an essay no score on Gradescope, and tells the staff what it expected', async () => {
+    const ended = await submit({ 'essay.txt': 'Hello' })
+    expect(ended).toMatchObject({ code: 2, stdout: expect.stringMatching(/Not graded[^]*main\.py/) })
+    expect(fs.readdirSync(at('root/results'))).toEqual([])
   })
 
   it('[AG1] [AG4] runs in GitHub Actions, once its package is published', async () => {

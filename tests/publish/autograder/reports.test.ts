@@ -94,7 +94,6 @@ describe('feedback', () => {
     expect(gradescopeResults(feedback)).toEqual({
       score: 1,
       output: '1 of 4 points.',
-      extra_data: { graded: true },
       output_format: 'text',
       test_output_format: 'text',
       test_name_format: 'text',
@@ -192,6 +191,16 @@ describe('feedback', () => {
     expect(tests.map(({ visibility }) => visibility)).toEqual(['visible', 'after_published'])
     expect([score, output]).toEqual([2, expect.not.stringMatching(/\d/)])
   })
+
+  it.each([
+    ['deadline', 'after_due_date'],
+    ['on-request', 'after_published'],
+  ] as const)('[AG8] shows nothing of a result whose release is %s', (release, visibility) => {
+    const feedback = { ...buildFeedback(grade([check('a'), failed('b')]), []), notes: ['Not passed.'] }
+    const { output, tests } = gradescopeResults(feedback, release)
+    expect(tests).toMatchObject([{ visibility, output: 'Not passed.' }, { visibility }, { visibility }])
+    expect(output).not.toMatch(/\d|passed/)
+  })
 })
 
 describe('text from learners', () => {
@@ -280,19 +289,13 @@ describe('no grade', () => {
     expect(kinds).toEqual(['graded', 'unusable', 'broken'])
   })
 
-  it('[AG5] is explained on Gradescope, and leaves no results there if the autograder failed', () => {
-    const root = at({})
-    const file = path.join(root, 'results/results.json')
-    expect(
-      reportToGradescope({ kind: 'unusable', problem: 'no main.py' }, manifest('gradescope'), root, () => {}),
-    ).toBe(0)
-    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
-      output: expect.stringContaining('could not be graded'),
-      extra_data: { graded: false },
-      tests: [{ name: 'Not graded', output: 'no main.py' }],
-    })
-    expect(reportToGradescope({ kind: 'broken', problem: 'killed' }, manifest('gradescope'), root, () => {})).toBe(2)
-    expect(existsSync(file)).toBe(false)
+  it.each(['unusable', 'broken'] as const)('[AG5] leaves Gradescope no score if the outcome is %s', (kind) => {
+    const [root, lines] = [at({ 'results/results.json': '{"score": 1}' }), [] as string[]]
+    const code = reportToGradescope({ kind, problem: 'no main.py' }, manifest('gradescope'), root, (line) =>
+      lines.push(line),
+    )
+    expect([code, lines]).toEqual([2, ['Not graded: no main.py']])
+    expect(existsSync(path.join(root, 'results/results.json'))).toBe(false)
   })
 
   it('[AG5] leaves Classroom 50 no score to collect', () => {
