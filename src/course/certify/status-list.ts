@@ -8,20 +8,21 @@ import { CONTEXTS, dateText, type IssuerProfile } from './credential.ts'
  */
 export const STATUS_LIST_BITS = 131_072
 
-function encoded(revoked: readonly number[]): string {
-  const bits = new Uint8Array(
-    Math.ceil(revoked.reduce((most, index) => Math.max(most, index + 1), STATUS_LIST_BITS) / 8),
-  )
+/** Verifiers reject a badge whose index lies beyond the list. It grows in whole steps, which reveal no badge's index. */
+function encoded(revoked: readonly number[], issued: readonly number[]): string {
+  const highest = [...revoked, ...issued].reduce((most, index) => Math.max(most, index), 0)
+  const bits = new Uint8Array((Math.floor(highest / STATUS_LIST_BITS) + 1) * (STATUS_LIST_BITS / 8))
   // The first badge is the highest bit of the first byte.
   for (const index of revoked) bits[index >> 3]! |= 0x80 >> (index & 7)
   const packed = gzipSync(bits, { mtime: 0 })
   return `u${base64url.encode(packed)}`
 }
 
-/** The file that other verifiers request. It contains the indexes of revoked badges. */
+/** The file that other verifiers request. It marks the `revoked` indexes, and has room for the `issued` ones. */
 export const buildStatusList = (
   { id, name, statusList }: IssuerProfile,
   revoked: readonly number[],
+  issued: readonly number[],
   now: Date,
 ): Record<string, unknown> => ({
   '@context': CONTEXTS.slice(0, 1),
@@ -33,7 +34,7 @@ export const buildStatusList = (
     id: `${statusList}#list`,
     type: 'BitstringStatusList',
     statusPurpose: 'revocation',
-    encodedList: encoded(revoked),
+    encodedList: encoded(revoked, issued),
   },
 })
 

@@ -26,8 +26,16 @@ export type AwardDetails = Pick<Award, 'achievement' | 'conditions' | 'results' 
 
 const rounded = (points: number): number => +points.toFixed(2)
 
+interface Result extends Pick<ResultRow, 'points' | 'pointsMax' | 'override'> {
+  best?: { grade: { sitting?: { passed: boolean; needed: number } | undefined } } | null | undefined
+}
+
 /** Returns why a result is not a pass; '' if it is one. */
-function shortfall({ sitting: rules }: Achievement['lessons'][number], row: ResultRow, pass: number): string {
+export function describeShortfall(
+  { sitting: rules }: Achievement['lessons'][number],
+  row: Result,
+  pass: number,
+): string {
   const { points, pointsMax, best, override } = row
   const sitting = best?.grade.sitting
   const scored = `${points} of ${pointsMax} points`
@@ -49,7 +57,7 @@ export function listMissingLessons(
     const row = rows.find((one) => one.lesson === lesson.id)
     const failure = ungraded.find((one) => one.learner === learner && one.lesson === lesson.id)
     const withoutGrade = failure ? `not graded: ${failure.problem.split('\n')[0]}` : 'not submitted'
-    const reason = row ? shortfall(lesson, row, pass) : withoutGrade
+    const reason = row ? describeShortfall(lesson, row, pass) : withoutGrade
     return reason === ''
       ? []
       : [{ title: lesson.title, reason, isSubmitted: Boolean(row ?? failure), isGraded: Boolean(row) }]

@@ -147,7 +147,8 @@ export class IssuerFolder {
     trusted.revoked = { at: dateText(now), badges: Object.fromEntries(reasons) }
     const invalid = withBadges(register).filter((one) => one.revoked !== undefined || hasRevokedKey(one, trusted))
     const bits = [...this.#revokedBits, ...invalid.map(({ index }) => index)]
-    const statusList = await sign(buildStatusList(this.profile, bits, now))
+    const issued = register.map(({ index }) => index)
+    const statusList = await sign(buildStatusList(this.profile, bits, issued, now))
     writeAtomic(path.join(dir, REGISTER), jsonText(register), 0o600)
     writeAtomic(path.join(dir, 'private/issuer.json'), jsonText(trusted), 0o600)
     await writePublicFolder(

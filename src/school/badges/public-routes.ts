@@ -76,9 +76,11 @@ export const PUBLIC_BADGE_ROUTES = [
   }),
   file('revoked.jwt', forVerifiers('application/jwt'), async (call) => {
     const indexes = (await invalidBadges(call.school)).map(({ index }) => index)
+    const byIndex = call.school.db.selectFrom('badge_statuses').select('status_index').orderBy('status_index', 'desc')
+    const highest = (await byIndex.limit(1).execute()).map(({ status_index }) => status_index)
     const issuer = await resolveRequestedIssuer(call)
     return (await getOrCreateSigningKey(issuer)).sign(
-      buildStatusList(buildIssuerProfile(issuer.origin), indexes, new Date(call.school.now())),
+      buildStatusList(buildIssuerProfile(issuer.origin), indexes, highest, new Date(call.school.now())),
     )
   }),
   file('badges/:file', { 'content-type': 'application/octet-stream' }, async (call) =>
