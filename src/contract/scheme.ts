@@ -23,8 +23,8 @@ export interface LessonScheme {
 export const DEFAULT_SCHEME: LessonScheme = { weight: 1, counts: 'normal', release: 'at-once', isGroupWork: false }
 
 /**
- * What a lesson does in one learner's total. Only the first two add to it. `not-done`: it counts only for those who have
- * a grade. `pending`: the work waits for the grader or a marker.
+ * What a lesson does in one learner's total. Only the first two add to it. `not-done`: it is a bonus or
+ * optional, and has no grade. `pending`: the work waits for the grader or a marker. `doubt`: it waits for an instructor.
  */
 export type PlaceInTotal =
   | 'counted'
@@ -36,6 +36,7 @@ export type PlaceInTotal =
   | 'not-done'
   | 'held'
   | 'pending'
+  | 'doubt'
 
 export interface Total {
   total: number

@@ -136,13 +136,23 @@ export interface Replay extends Work {
 
 export interface Cell extends Pick<
   LessonStanding,
-  'points' | 'pointsMax' | 'isLate' | 'isExcused' | 'isOverridden' | 'waiting'
+  'points' | 'pointsMax' | 'isLate' | 'isExcused' | 'isOverridden' | 'waiting' | 'doubt'
 > {
   /** Whether the learner's latest work passes all checks; null if there is none. */
   passes: boolean | null
   /** It has no mark yet, or one that was given to other work. */
   isUnmarked?: true
 }
+
+/** [SC135] Why a grade in a downloaded gradebook is not the last word. */
+export const NOT_FINAL = {
+  doubt: 'in doubt',
+  waiting: 'waiting for the grader',
+  unmarked: 'waiting to be marked',
+  held: 'held back, and not in the total',
+  'not-due': 'not due, and not in the total',
+} as const
+export type NotFinal = keyof typeof NOT_FINAL
 
 export interface StuckLearner {
   learner: Person
@@ -178,9 +188,8 @@ export interface Attention {
     | 'overtaken'
     | 'held'
     | 'unmarked'
-    | 'no-deadline'
     | 'waiting'
-    | 'ungraded'
+    | 'doubt'
     | 'not-handed-in'
     | 'grading-yaml'
     | 'scores'
@@ -191,6 +200,8 @@ export interface Attention {
     | 'deleted'
     | 'certificate'
   text: string
+  /** What to do, if that depends on more than the kind. */
+  advice?: string
   lesson?: string
   /** The first few whom it is about. */
   learners?: Person[]

@@ -1,5 +1,6 @@
 import type { CheckResult } from './grade.ts'
 import type { LessonScheme } from './scheme.ts'
+import type { Doubt } from './school-doubts.ts'
 
 /** What a school's server tells its page. Times are in ms since 1970. */
 
@@ -80,12 +81,16 @@ export interface LessonStanding extends LessonScheme {
   title: string
   /** The lesson has left the course. Its grades stay. */
   isRetired: boolean
-  /** It is in the total only of those who have a grade. */
+  /** It is in the total only of those whose share it raises. */
   isOptional: boolean
   /** With the marks and the bonus. Null without a grade. */
   points: number | null
   /** The same for everybody. A result from when the lesson had another maximum keeps its share. */
   pointsMax: number
+  /** What passes and certificates rest on: the grade without the marks and the bonus. */
+  checked: number | null
+  /** [SC134] Why there is no grade although work was handed in; '' if there is no such doubt. */
+  doubt: Doubt | ''
   /** The submission that counts, when it arrived, and its points before any penalty. */
   best: string | null
   handedIn: number | null

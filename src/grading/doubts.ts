@@ -58,14 +58,19 @@ const doubtLateness = ({ lesson, latenessDoubt }: Attempt): Doubt | undefined =>
     ? undefined
     : { problem: 'the instructor has yet to confirm whether it was on time', advice: `${lesson}: ${latenessDoubt}` }
 
-function doubtFiles({ lesson, resembles, discarded }: Attempt, { points, pointsMax }: Grade): Doubt | undefined {
+/** Work that has all the points has lost nothing by the edits that did not count. */
+export const mayHaveLostEdits = ({ points, pointsMax }: Grade, discarded: readonly string[]): boolean =>
+  discarded.length > 0 && points < pointsMax
+
+function doubtFiles({ lesson, resembles, discarded }: Attempt, grade: Grade): Doubt | undefined {
+  const { points, pointsMax } = grade
   // A learner may build on their solution of an earlier lesson, so only work that earns nothing is taken for a mix-up.
   if (resembles !== undefined && points === 0)
     return { problem: `it looks like work for ${resembles}, and earns no points in ${lesson}` }
-  if (discarded.length === 0 || points >= pointsMax) return undefined
+  if (!mayHaveLostEdits(grade, discarded)) return undefined
   return {
     problem: `the lesson does not count changes to ${formatTruncatedList(discarded)}, and without them the work earns ${points} of ${pointsMax} points`,
-    advice: `${lesson}: some work changes files that the lesson does not count. Add \`editable: service\` to the lesson, ask for the work again, or give its points as an override in grading.yaml.`,
+    advice: `${lesson}: some work changes files that the lesson does not count. Unlock those files in the lesson, ask for the work again, or give its points as an override in grading.yaml.`,
   }
 }
 

@@ -52,6 +52,8 @@ export interface Grade {
   checks: GradedCheck[]
   /** [SC131] A school adds the files whose edits did not count, if there are any. */
   uncounted?: string[]
+  /** [SC134] A school adds why the result may be wrong: the solution fails these checks, or edits were discarded. */
+  doubt?: 'checks' | 'edits'
   /** For a drill or an exam, whose marks are also among `checks`. */
   sitting?: ReplayedSitting
 }

@@ -1,6 +1,7 @@
 import { UsageError } from '../contract/usage-error.ts'
 import { findClosestName } from '../lab/problems.ts'
 import type { Deadline, Override, Withheld } from './grading-yaml.ts'
+import { NO_EXCEPTIONS, type LessonTerms } from './lesson-grade.ts'
 import type { Learner, Learners } from './roster/match-uploads.ts'
 
 /** What grading.yaml says about one learner in one lesson. */
@@ -15,8 +16,10 @@ export interface Decision {
 export class Decisions {
   readonly #unmatched: { lesson: string; section: string; text: string }[] = []
   readonly #byLearner = new Map<Learner, Map<string, Decision>>()
+  readonly #withheld: Withheld
 
   constructor(lessons: readonly string[], withheld: Withheld, learners: Learners) {
+    this.#withheld = withheld
     for (const lesson of lessons) {
       const { extensions, overrides, seeds = {}, placeOf } = withheld.policy(lesson)
       const decide = (section: string, name: string, decision: Decision): void => {
@@ -52,6 +55,16 @@ export class Decisions {
 
   about(learner: Learner, lesson: string): Decision {
     return this.#byLearner.get(learner)?.get(lesson) ?? {}
+  }
+
+  termsOf(learner: Learner, lesson: string, checksMax: number): LessonTerms & Pick<Override, 'comment'> {
+    const { override: { points = null, excused = false, comment } = {}, overridePlace } = this.about(learner, lesson)
+    if (!excused && (points ?? 0) > checksMax)
+      throw new UsageError(
+        `${overridePlace}: ${points} points are more than the ${checksMax} that ${lesson} has. An override is in the lesson's points, not in the gradebook's.`,
+      )
+    const { late, penaltyPerDay, attempts } = this.#withheld.policy(lesson)
+    return { ...NO_EXCEPTIONS, checksMax, late, penaltyPerDay, attempts, override: points, isExcused: excused, comment }
   }
 }
 

@@ -1,8 +1,9 @@
-import { UsageError } from '../contract/usage-error.ts'
 import type { Attempt, GradingRules } from './attempts.ts'
-import { rankAttempts } from './best-attempt.ts'
+import type { GradedAttempt } from './best-attempt.ts'
 import { findDoubts } from './doubts.ts'
 import type { Grade } from './grader.ts'
+import type { RejectedSubmission } from './intake/sorting.ts'
+import { computeLessonGrade, type LessonGrade, type LessonTerms, type Work } from './lesson-grade.ts'
 import type { Results, Standing, UngradedSubmission } from './results.ts'
 import type { Learner } from './roster/match-uploads.ts'
 
@@ -51,71 +52,78 @@ export function computeStandings(
       ...[...doubts.values()].flatMap(({ advice }) => advice ?? []),
     ]),
   ]
-  const gradeOf = (attempt: Attempt): Grade => {
-    const [grade, doubt] = [grades.get(attempt.key)!, doubts.get(attempt)]
-    return doubt ? { ...grade, isUngraded: true, problem: doubt.problem } : grade
-  }
   const outcomes: Outcomes = { lessons, standings: [], ungraded: [], missing: [], excused: [], problems }
   const byLearner = Map.groupBy(attempts, ({ learner }) => learner)
   for (const learner of learners) {
-    const own = (byLearner.get(learner) ?? []).map((attempt) => ({ ...attempt, grade: gradeOf(attempt) }))
-    const ungraded: UngradedSubmission[] = [
+    const own = byLearner.get(learner) ?? []
+    const rejected = [
       ...rejectedOf(learner),
       ...lessons.flatMap(({ id }) => listPartnersRejected(learner, id, own, rules)),
-      ...own
-        .filter(({ grade }) => grade.isUngraded)
-        .map(({ lesson, place, grade: { problem, isTransient } }) => ({ lesson, place, problem, isTransient })),
-    ].map(({ problem, ...one }) => ({
-      learner: learner.name,
-      ...one,
-      problem: /[.!?]$|\n/.test(problem) ? problem : `${problem}.`,
-    }))
-    outcomes.ungraded.push(...ungraded.filter(({ lesson }) => lesson === ''))
+    ]
+    const unknown = rejected.filter(({ lesson }) => lesson === '')
+    outcomes.ungraded.push(...unknown.map((one) => toUngraded(learner, '', toRejectedWork(one))))
     for (const { id, pointsMax } of lessons) {
-      const { override: { points, excused, comment } = {}, overridePlace } = rules.decisions.about(learner, id)
+      const works = [
+        ...rejected.filter(({ lesson }) => lesson === id).map(toRejectedWork),
+        ...own.filter(({ lesson }) => lesson === id).map((one) => toWork(one, grades.get(one.key)!, doubts.get(one))),
+      ]
+      const { comment, ...terms } = rules.decisions.termsOf(learner, id, pointsMax)
       const who = { learner: learner.name, lesson: id, ...(comment === undefined ? {} : { comment }) }
-      if (excused) {
+      if (terms.isExcused) {
         outcomes.excused.push(who)
         continue
       }
-      if (points !== undefined && points > pointsMax)
-        throw new UsageError(
-          `${overridePlace}: ${points} points are more than the ${pointsMax} that ${id} has. An override is in the lesson's points, not in the gradebook's.`,
-        )
-      const graded = own
-        .filter(({ lesson, grade }) => lesson === id && !grade.isUngraded)
-        .map(({ place, at, timeSource, late, daysLate, problem, notes, key, grade, reported }) => ({
-          place,
-          at,
-          timeSource,
-          late,
-          daysLate,
-          problem,
-          notes,
-          key,
-          grade,
-          ...(reported && { reported }),
-        }))
-      const ranked = graded.length > 0 ? rankAttempts(graded, rules.withheld.policy(id)) : undefined
-      const waiting = points === undefined ? ungraded.filter(({ lesson }) => lesson === id) : []
-      outcomes.ungraded.push(...waiting)
-      // [GR14] The work that waits may be worth more.
-      const isFinal = ranked && (waiting.length === 0 || ranked.best.counted >= ranked.best.grade.pointsMax)
-      if (isFinal || points !== undefined) {
-        outcomes.standings.push({
-          ...who,
-          ...personOf(learner),
-          points: points ?? ranked!.best.counted,
-          pointsMax: ranked?.best.grade.sitting?.pointsMax ?? pointsMax,
-          attempts: [],
-          ...ranked,
-          evidence: '',
-          ...(points === undefined ? {} : { override: { points, comment: comment ?? '' } }),
-        })
-      } else if (waiting.length === 0 && !ungraded.some(({ lesson }) => lesson === '')) outcomes.missing.push(who)
+      const waiting = terms.override === null ? works.filter(({ doubt }) => doubt !== undefined) : []
+      outcomes.ungraded.push(...waiting.map((work) => toUngraded(learner, id, work)))
+      const grade = computeLessonGrade(works, terms)
+      if (grade.points !== null)
+        outcomes.standings.push({ ...who, ...personOf(learner), ...toStanding(grade, terms, comment) })
+      else if (waiting.length + unknown.length === 0) outcomes.missing.push(who)
     }
   }
   return outcomes
+}
+
+type ClassWork = Omit<GradedAttempt, 'grade' | 'counted'> & Work & { grade: Grade | null; isTransient?: true }
+
+function toWork(attempt: Attempt, grade: Grade, doubted: { problem: string } | undefined): ClassWork {
+  const { place, at, timeSource, late, daysLate, problem, notes, key, reported } = attempt
+  const work = { place, at, timeSource, late, daysLate, problem, notes, key, ...(reported && { reported }) }
+  if (grade.isUngraded) return { ...work, grade: null, doubt: grade.problem, isTransient: grade.isTransient }
+  return { ...work, grade, ...(doubted && { doubt: doubted.problem }) }
+}
+
+/** Nothing says when it came, so it may have been the first attempt. */
+const toRejectedWork = ({ place, problem }: RejectedSubmission): ClassWork => ({
+  ...{ place, key: place, problem, notes: [], grade: null, doubt: problem },
+  ...{ at: 0, timeSource: 'download', late: false, daysLate: 0 },
+})
+
+const toUngraded = (
+  { name }: Learner,
+  lesson: string,
+  { place, doubt, isTransient }: ClassWork,
+): UngradedSubmission => ({
+  learner: name,
+  lesson,
+  place,
+  isTransient,
+  problem: /[.!?]$|\n/.test(doubt!) ? doubt! : `${doubt}.`,
+})
+
+function toStanding(
+  { points, pointsMax, best, attempts }: LessonGrade<ClassWork>,
+  { override }: LessonTerms,
+  comment = '',
+): Omit<Standing, 'learner' | 'lesson'> {
+  return {
+    points: points!,
+    pointsMax: best?.grade.sitting?.pointsMax ?? pointsMax,
+    attempts,
+    ...(best && { best }),
+    evidence: '',
+    ...(override !== null && { override: { points: override, comment } }),
+  }
 }
 
 const rejectedOf = ({ submissions }: Learner) => submissions.flatMap(({ rejected }) => rejected)

@@ -125,7 +125,7 @@ test('[SC19] [SC26] a candidate who has left, and whoever exports grades, are to
   await openExamsTab(owner, id)
   await owner.getByRole('tab', { name: 'Grades' }).click()
   await owner.getByRole('button', { name: 'Download the gradebook' }).click()
-  await expect(owner.getByRole('dialog', { name: 'An exam is still running' })).toContainText('1 grade may still')
+  await expect(owner.getByRole('dialog', { name: 'The grades are not final' })).toContainText('1 sitting cannot count')
   await look(owner, 'still-running')
 
   await laptop.getByRole('button', { name: 'Continue the exam' }).click()

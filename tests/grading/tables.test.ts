@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { rankAttempts, type GradedAttempt } from '../../src/grading/best-attempt.ts'
+import type { GradedAttempt } from '../../src/grading/best-attempt.ts'
+import { computeLessonGrade, NO_EXCEPTIONS } from '../../src/grading/lesson-grade.ts'
 import { csvCell } from '../../src/grading/csv.ts'
 import type { Grade } from '../../src/grading/grader.ts'
 import { NO_POLICY, type LessonPolicy } from '../../src/grading/grading-yaml.ts'
@@ -44,9 +45,12 @@ function attempt(
   }
 }
 
+const rank = (attempts: Omit<GradedAttempt, 'counted'>[], policy: LessonPolicy) =>
+  computeLessonGrade(attempts, { ...NO_EXCEPTIONS, ...policy, checksMax: 4 })
+
 function standing(learner: string, ...attempts: Omit<GradedAttempt, 'counted'>[]): Standing {
-  const ranked = rankAttempts(attempts, NO_POLICY)
-  return { learner, lesson: LESSON, points: ranked.best.counted, pointsMax: 4, evidence: '', ...ranked }
+  const { points, best, attempts: ranked } = rank(attempts, NO_POLICY)
+  return { learner, lesson: LESSON, points: points!, pointsMax: 4, evidence: '', best, attempts: ranked }
 }
 
 const resultsOf = (standings: Standing[], more: Partial<Results> = {}): Results => ({
@@ -95,7 +99,7 @@ const anyText = fc.array(unit, { maxLength: 12 }).map((units) => units.join(''))
 
 it('[GR5] counts the best of the attempts that are allowed, and late ones as the instructor says', () => {
   const of = (policy: Partial<LessonPolicy>) =>
-    rankAttempts([attempt(30, 4, { daysLate: 2 }), attempt(10, 1), attempt(20, 3), { ...attempt(15, 1), key: 'k10' }], {
+    rank([attempt(30, 4, { daysLate: 2 }), attempt(10, 1), attempt(20, 3), { ...attempt(15, 1), key: 'k10' }], {
       ...NO_POLICY,
       ...policy,
     }).best

@@ -63,9 +63,9 @@ it('[SC63] learners take their place on the roster, and its import keeps everybo
     { name: 'Learner One' },
   ])
   expect((await (await test.send(instructor, 'GET', `${path}/gradebook.csv`)).text()).split('\r\n')).toEqual([
-    'Name,Account,Total,Out of,Student number,Email',
-    `Learner One,${one.id},0,0,01001,one@school.example`,
-    'Learner Two,,0,0,2002,two@school.example',
+    'Name,Account,Your first endpoint (11),Total,Out of,Student number,Email',
+    `Learner One,${one.id},,0,11,01001,one@school.example`,
+    'Learner Two,,,0,11,2002,two@school.example',
     '',
   ])
 })
@@ -141,7 +141,7 @@ it('[SC4] a hand-in counts from when it arrived, however long the school then ta
   expect([at, test.time]).toEqual([arrived, arrived + 120_000])
   expect(await attentionIn(instructor, path)).toContain('waiting')
   expect(await (await test.send(instructor, 'GET', `${path}/gradebook.csv`)).text()).toMatch(
-    /Waiting for the grader\r\n.*,Your first endpoint/,
+    /Not final\r\n.*,Your first endpoint \(waiting for the grader\)/,
   )
 })
 

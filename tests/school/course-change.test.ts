@@ -48,7 +48,7 @@ it(
       await expect.poll(isDone, { timeout: 180_000, interval: 500 }).toBe(true).finally(stop)
     }
     expect(formatCourseChange(await plan())).toMatch(
-      /withheld checks of .* may cost correct work its points.\n  The solution fails .*test_unknown/,
+      /withheld checks of .* may be wrong, so the school gives no grades for it.\n  The solution fails .*test_unknown/,
     )
     expect((await overview()).attention).toMatchObject([{ kind: 'faulty-checks' }])
 
@@ -64,10 +64,10 @@ it(
       files: { ...start, ...solution },
     })
     await whileGrading(async () => (await standing()).waiting === 0)
-    const before = await standing()
-    expect(before).toMatchObject({ points: 11, pointsMax: 14 })
-
     test.time += DAY
+    const before = await standing()
+    expect(before).toMatchObject({ points: null, doubt: 'checks', pointsMax: 14, attempts: 1 })
+
     const { folder } = test.school.course
     fs.writeFileSync(path.join(folder, 'withheld', CHECK), checkFor(404))
     test.school.course = await readSchoolCourse(folder, path.join(folder, 'withheld'))
@@ -79,7 +79,7 @@ it(
 
 No grade changes.`)
     await applyChange(test.school, change)
-    expect((await overview()).attention.map(({ kind }) => kind)).toEqual(['course-changed', 'regrade'])
+    expect((await overview()).attention.map(({ kind }) => kind)).toEqual(['course-changed', 'doubt'])
 
     const address = `${inClass}/regrades/${LESSON}`
     const preview = () => test.json<Regrade>(instructor, 'GET', address)
@@ -87,17 +87,21 @@ No grade changes.`)
     const { id } = await preview()
     expect((await test.send(instructor, 'POST', `${address}/application`, { id })).status).toBe(409)
     await whileGrading(async () => (await preview()).done === 1)
-    expect((await preview()).changes).toMatchObject([{ before: 11, after: 14 }])
-    expect((await standing()).points).toBe(11)
+    expect((await preview()).changes).toMatchObject([{ before: null, after: 14 }])
+    expect((await standing()).points).toBeNull()
     await test.json(instructor, 'POST', `${address}/application`, { id, reason: 'The check was wrong.' })
     expect(await standing()).toEqual({
       ...before,
       points: 14,
+      checked: 14,
       earned: 14,
+      doubt: '',
+      best: expect.any(String),
+      handedIn: test.time - DAY,
       isPassed: true,
       news: expect.any(String),
       lateNow: { days: 1, credit: 0 },
-      regrade: { at: test.time, text: 'A regrade changed the grade from 11 of 14 to 14 of 14.' },
+      regrade: { at: test.time, text: 'A regrade changed the grade from no grade to 14 of 14.' },
     })
     const history = await test.json<HistoryEntry[]>(instructor, 'GET', `${inClass}/history?user=${learner.id}`)
     expect(history).toContainEqual(

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { ExplainedTotal } from '../../src/contract/scheme.ts'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
 import type { ClassEffect, LearnerEffect, WithdrawalEffects } from '../../src/contract/school-scheme.ts'
-import type { ClassOverview, GradePage } from '../../src/contract/school-teach.ts'
+import type { GradePage } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
@@ -17,7 +17,8 @@ const maxOf = (lesson: string): number => test.school.syllabus.get(lesson)!.poin
 async function classWithRules(rules: Record<string, object>) {
   const made = await smallClass(test)
   const { path, instructor } = made
-  for (const [lesson, own] of Object.entries(rules))
+  const closed = { opens: test.time + 1000 * DAY }
+  for (const [lesson, own] of Object.entries({ [LESSON]: closed, [SECOND]: closed, ...rules }))
     await test.json(instructor, 'PUT', `${path}/policies/${lesson}`, {
       due: null,
       late: 1,
@@ -33,9 +34,7 @@ async function classWithRules(rules: Record<string, object>) {
     return [own.total, own.outOf]
   }
   const standingOf = async (who: Person) => (await test.json<OwnStanding[]>(who, 'GET', `${path}/standings`))[0]!
-  const attention = async () =>
-    (await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention.map(({ kind }) => kind)
-  return { ...made, totalOf, standingOf, attention }
+  return { ...made, totalOf, standingOf }
 }
 
 it('[SC110] an early hand-in changes nobody’s total, and missing work counts from the deadline', async () => {
@@ -54,18 +53,23 @@ it('[SC110] an early hand-in changes nobody’s total, and missing work counts f
 })
 
 it('[SC110] a bonus does not bring in a lesson whose only hand-in waits for the grader', async () => {
-  const { path, instructor, learner, totalOf } = await classWithRules({})
+  const { path, instructor, learner, totalOf } = await classWithRules({ [LESSON]: {} })
   await test.json(learner, 'PUT', `${path}/submissions/${randomUUID()}`, { lesson: LESSON, files: {} })
   await test.json(instructor, 'PUT', `${path}/members/${learner.id}/lessons/${LESSON}`, { ...NO_DECISION, bonus: 1 })
   expect(await totalOf(learner)).toEqual([0, 0])
 })
 
-it('[SC115] says that missing work does not count without a deadline', async () => {
-  const { id, learner, totalOf, attention } = await classWithRules({})
-  const other = await test.addPerson('learner', id)
-  await addGraded(test, id, learner)
-  expect(await totalOf(other)).toEqual([0, 0])
-  expect(await attention()).toContain('no-deadline')
+it('[SC110] a lesson without a deadline counts for everybody once it opens, so skipping it does not pay', async () => {
+  const { id, learner, totalOf } = await classWithRules({ [LESSON]: {}, [SECOND]: { opens: test.time + DAY } })
+  const [other, first] = [await test.addPerson('learner', id), maxOf(LESSON)]
+  for (const who of [learner, other]) await addGraded(test, id, who)
+  expect(await totalOf(other)).toEqual([first, first])
+  test.time += DAY
+  await addGraded(test, id, learner, { lesson: SECOND, points: 1 })
+  expect([await totalOf(learner), await totalOf(other)]).toEqual([
+    [first + 1, first + maxOf(SECOND)],
+    [first, first + maxOf(SECOND)],
+  ])
 })
 
 it('[SC106] [SC114] withdrawing a lesson shows what each choice does, and does that', async () => {

@@ -9,7 +9,7 @@ export const QUICK: Record<string, string> = {
   cli: `daily finding-reports findings/search function-costs help installed-apps json-bodies print promtool
     run-inputs site-variants start-progress write-out`,
   conformance: 'prometheus promql sample',
-  grading: 'editions/built-in gradebook lateness locked-packages open-document similarity tables',
+  grading: 'editions/built-in gradebook lateness lesson-grade locked-packages open-document similarity tables',
   lessons: 'sample trained-models walks',
   parity: 'runner sample',
   parsers: 'quick',

@@ -28,7 +28,7 @@ export function formatCourseChange(change: CourseChange): string {
   const faulty = entries.filter(({ failures }) => failures.length > 0)
   const sections = [
     ...faulty.map(({ id, failures }) => [
-      `warning: the withheld checks of ${id} may cost correct work its points.`,
+      `warning: the withheld checks of ${id} may be wrong, so the school gives no grades for it.`,
       ...failures.map((failure) => `  ${failure}`),
       '  Correct them, restart the school, and then regrade the lesson on the class page.',
     ]),

@@ -13,14 +13,15 @@ export function listFailedChecks(grade: Grade): FailedCheck[] {
 }
 
 /** The columns that hold a result. */
-export function toResultColumns(key: string, grade: Grade, about: Pick<Summary, 'checks' | 'isFree'>) {
-  const { points, pointsMax, isUngraded, sitting } = grade
+export function toResultColumns(key: string, grade: Grade, about: Pick<Summary, 'checks' | 'isFree' | 'doubt'>) {
+  const { points, pointsMax, isUngraded, doubt, sitting } = grade
   const summary: Summary = {
     points,
     pointsMax,
+    ...(doubt && { doubt }),
     ...about,
     ...(isUngraded && { isUngraded }),
-    ...(sitting && { sitting: { passed: sitting.passed, needed: sitting.needed } }),
+    ...(sitting && { sitting: { passed: sitting.passed, needed: sitting.needed, hash: sitting.hash } }),
   }
   const failed = listFailedChecks(grade).map((one) => ({
     ...one,

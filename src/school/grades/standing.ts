@@ -1,30 +1,18 @@
+import type { Doubt } from '../../contract/school-doubts.ts'
 import type { CountsFor } from '../../contract/school-lessons.ts'
 import { pointsOfMark } from '../../contract/school-marking.ts'
 import type { Accommodation } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { pickBetterAttempt, rankAttempts, roundPoints } from '../../grading/best-attempt.ts'
-import { daysAfter } from '../../grading/lateness/deadline.ts'
+import { rescalePoints, roundPoints } from '../../grading/best-attempt.ts'
 import type { Timing } from '../../grading/lateness/attempt-timing.ts'
-import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
+import { daysAfter } from '../../grading/lateness/deadline.ts'
+import { computeLessonGrade, type LessonTerms, type Work } from '../../grading/lesson-grade.ts'
 import { addDays } from '../../lib/time-zone.ts'
 import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
-import { withoutPassedOver } from './attempt-limit.ts'
 import type { LessonRules } from './class-policies.ts'
 import { getLearnerRelease } from './default-rules.ts'
-import type { Facts, HandIn } from './facts.ts'
+import { markOf, type Facts, type HandIn } from './facts.ts'
 import type { Summary } from './tables.ts'
-
-type Graded = HandIn & { summary: Summary }
-
-const isGraded = (one: HandIn): one is Graded => one.summary !== null && !one.summary.isUngraded
-const shareOf = ({ points, pointsMax }: Summary): number => (pointsMax === 0 ? 0 : points / pointsMax)
-/** A sitting can fail with many points, so one that passes is the better one. */
-const isBetter = (one: Summary, other: Summary): boolean =>
-  (Number(one.sitting?.passed ?? 0) - Number(other.sitting?.passed ?? 0) || shareOf(one) - shareOf(other)) > 0
-
-/** [SC6] A lesson has one maximum. Points that were given out of another keep their share. */
-export const rescalePoints = (points: number, outOf: number | null, pointsMax: number): number =>
-  !outOf || outOf === pointsMax ? points : roundPoints((points * pointsMax) / outOf)
 
 /** [SC106] What becomes of a standing when its lesson is withdrawn. */
 export const countWithdrawn = (countsFor: CountsFor): Pick<LessonStanding, 'isOptional'> & { counts?: 'practice' } => ({
@@ -44,73 +32,100 @@ export function computeLateness(
   return { at, timeSource: 'table', late, daysLate: late ? days : 0 }
 }
 
-/**
- * [SC4, SC5] One learner's grade in one lesson. It follows from the arguments alone. `rank` is what `faultline grade`
- * uses: it applies the penalties and the limit on attempts, and picks the best.
- */
-export function computeStanding(
-  { id: lesson, title, isRetired, countsFor = 'those-with-a-grade', pointsMax, checks }: SyllabusEntry,
+/** `place` is the id of the submission. */
+export interface SchoolWork extends Work {
+  doubt: Doubt | undefined
+  summary: Summary
+}
+
+type Answered = HandIn & { summary: Summary }
+
+const hasRun = ({ summary }: Answered): boolean => !summary.isUngraded
+
+/** [SC134] A learner is told at once that their work could not run, or that edits did not count, and can replace it. */
+function doubtOf({ summary: { isUngraded, doubt } }: Answered, isReplaced: boolean): Doubt | undefined {
+  if (isUngraded) return 'not-run'
+  return doubt === 'edits' && isReplaced ? undefined : doubt
+}
+
+/** Puts the rules of a class, the decisions of its staff and a learner's hand-ins into the terms of the calculation. */
+export function gatherGradeInputs(
+  { pointsMax }: SyllabusEntry,
   policy: LessonRules,
-  { handIns, decision, mark }: Facts,
+  facts: Facts,
   written: YamlDecision,
-  { extraDays, extraMinutes, excusedUntil }: Accommodation,
-): LessonStanding {
-  const extension = decision.extension ?? written.extension ?? 0
-  const usualDue = policy.due === null || extraDays === 0 ? policy.due : addDays(policy.due, extraDays, policy.timeZone)
-  const due = usualDue === null ? null : Math.max(usualDue, extension)
-  const attemptsAllowed = policy.attempts === null ? null : policy.attempts + decision.extraAttempts
-  const scaled = (points: number, outOf: number | null): number => rescalePoints(points, outOf, pointsMax)
+  { extraDays, excusedUntil }: Accommodation,
+): { works: SchoolWork[]; terms: LessonTerms; due: number | null } {
+  const [{ handIns, decision }, { rubric, timeZone }] = [facts, policy]
+  const usualDue = policy.due === null || extraDays === 0 ? policy.due : addDays(policy.due, extraDays, timeZone)
+  const due = usualDue === null ? null : Math.max(usualDue, decision.extension ?? written.extension ?? 0)
+  const timingOf = ({ at }: HandIn): Timing => computeLateness(at, due, timeZone, decision.late ?? written.late)
 
-  const graded = handIns.filter(isGraded)
-  const attemptOf = ({ at, fingerprint, ...own }: Graded) => {
-    // If the checks changed between two hand-ins of the same files, or a sitting was reopened, the attempt has the better result.
-    const { id, summary } = graded.reduce(
-      (one, twin) => (twin.fingerprint === fingerprint && isBetter(twin.summary, one.summary) ? twin : one),
-      own,
-    )
-    const sitting = summary.sitting && { ...summary.sitting, needed: scaled(summary.sitting.needed, summary.pointsMax) }
-    const grade = { points: scaled(summary.points, summary.pointsMax), sitting }
-    const timing = computeLateness(at, due, policy.timeZone, decision.late ?? written.late)
-    return { ...timing, place: id, key: fingerprint, grade, summary }
+  const answered = handIns.filter((one): one is Answered => one.summary !== null)
+  const works = answered.flatMap((handIn, i): SchoolWork[] => {
+    const [{ id, fingerprint, summary }, timing] = [handIn, timingOf(handIn)]
+    const next = hasRun(handIn) && !summary.doubt ? undefined : answered.slice(i + 1).find(hasRun)
+    // Work that came later than it need have cannot stand in for an earlier hand-in.
+    const isReplaced = next !== undefined && timingOf(next).daysLate === timing.daysLate
+    if (isReplaced && summary.isUngraded) return []
+    const scaled = (points: number): number => rescalePoints(points, summary.pointsMax, pointsMax)
+    const sitting = summary.sitting && { passed: summary.sitting.passed, needed: scaled(summary.sitting.needed) }
+    const mark = rubric && markOf(facts, id)
+    const work = {
+      ...timing,
+      ...{ place: id, key: fingerprint, summary, isFree: summary.isFree },
+      grade: hasRun(handIn) ? { points: scaled(summary.points), sitting } : null,
+      doubt: doubtOf(handIn, isReplaced),
+      marks: mark ? pointsOfMark(rubric, mark) : undefined,
+    }
+    return [work]
+  })
+
+  const marksMax = rubric?.pointsMax ?? 0
+  const override =
+    decision.points === null
+      ? (written.points ?? null)
+      : rescalePoints(decision.points, decision.pointsMax, roundPoints(pointsMax + marksMax))
+  const hasNothing = override === null && decision.bonus === 0 && handIns.length === 0
+  const joinedLater = hasNothing && (policy.due ?? Infinity) <= (excusedUntil ?? 0)
+  const terms = {
+    ...{ checksMax: pointsMax, marksMax, late: policy.late, penaltyPerDay: policy.penaltyPerDay },
+    attempts: (policy.attempts ?? Infinity) + decision.extraAttempts,
+    attemptsFrom: decision.attemptsFrom,
+    override,
+    bonus: decision.bonus,
+    isExcused: decision.excused || (written.excused ?? false) || joinedLater,
   }
-  const ranked = (some: readonly Graded[], attempts: number) =>
-    some.length === 0 ? undefined : rankAttempts(some.map(attemptOf), { ...policy, attempts })
-  const counting = ranked(
-    withoutPassedOver(
-      graded.filter(({ summary }) => !summary.isFree),
-      attemptsAllowed ?? Infinity,
-      decision.attemptsFrom,
-    ),
-    attemptsAllowed ?? Infinity,
-  )
-  const free = ranked(
-    graded.filter(({ summary }) => summary.isFree),
-    Infinity,
-  )
-  const best = counting && free ? pickBetterAttempt(counting.best, free.best) : (counting ?? free)?.best
+  return { works, terms, due }
+}
 
-  const { rubric, scheme } = policy
-  const marked = rubric && mark && pointsOfMark(rubric, mark)
-  const outOf = roundPoints(pointsMax + (rubric?.pointsMax ?? 0))
-  const byHand =
-    decision.points === null ? (written.points ?? null) : rescalePoints(decision.points, decision.pointsMax, outOf)
-  const calculated = best && best.counted + (marked ?? 0) * creditAfterPenalty(best, policy)
-  const points = byHand === null ? (calculated ?? (decision.bonus > 0 ? 0 : null)) : Math.min(byHand, outOf)
-  const joinedLater = points === null && handIns.length === 0 && (policy.due ?? Infinity) <= (excusedUntil ?? 0)
-  const isExcused = decision.excused || (written.excused ?? false) || joinedLater
-  const isCurrent = ({ checks: own, pointsMax: then, points: earned }: Summary): boolean =>
-    own === '' ? then === pointsMax || earned === 0 : own === checks
+/** [SC4, SC5] One learner's grade in one lesson, with what explains it. It follows from the arguments alone. */
+export function computeStanding(
+  entry: SyllabusEntry,
+  policy: LessonRules,
+  facts: Facts,
+  written: YamlDecision,
+  accommodation: Accommodation,
+): LessonStanding {
+  const { id: lesson, title, isRetired, countsFor = 'those-with-a-grade' } = entry
+  const [{ handIns, decision }, { rubric, scheme }] = [facts, policy]
+  const { works, terms, due } = gatherGradeInputs(entry, policy, facts, written, accommodation)
+  const { points, pointsMax, checked, doubt, best, attemptsUsed } = computeLessonGrade(works, terms)
+  const isCurrent = ({ checks, pointsMax: then, points: earned }: Summary): boolean =>
+    checks === '' ? then === entry.pointsMax || earned === 0 : checks === entry.checks
   return {
     lesson,
     title,
     isRetired,
     ...scheme,
-    release: getLearnerRelease(policy, handIns, points !== null || handIns.length > 0),
+    release: getLearnerRelease(policy, handIns, points !== null || terms.override !== null || handIns.length > 0),
     isOptional: false,
     ...(isRetired && countWithdrawn(countsFor)),
-    points: isExcused || points === null ? null : roundPoints(points + decision.bonus),
-    pointsMax: outOf,
-    marks: rubric && { points: marked, pointsMax: rubric.pointsMax },
+    points,
+    pointsMax,
+    checked,
+    doubt: doubt ?? '',
+    marks: rubric && { points: best?.marks ?? null, pointsMax: rubric.pointsMax },
     bonus: decision.bonus,
     best: best?.place ?? null,
     handedIn: best?.at ?? null,
@@ -119,36 +134,30 @@ export function computeStanding(
     daysLate: best?.daysLate ?? 0,
     isOutdated: best !== undefined && !isRetired && !isCurrent(best.summary),
     waiting: handIns.filter(({ summary }) => summary === null).length,
-    isExcused,
-    isOverridden: byHand !== null,
+    isExcused: terms.isExcused,
+    isOverridden: terms.override !== null,
     comment: decision.comment || (written.comment ?? ''),
     opens: policy.opens,
     due,
     late: policy.late,
     penaltyPerDay: policy.penaltyPerDay,
-    attempts: counting?.attempts.length ?? 0,
-    attemptsAllowed,
-    extraMinutes: policy.extraMinutes + decision.extraMinutes + extraMinutes,
+    attempts: attemptsUsed,
+    attemptsAllowed: policy.attempts === null ? null : terms.attempts,
+    extraMinutes: policy.extraMinutes + decision.extraMinutes + accommodation.extraMinutes,
   }
 }
 
 /** The grade that the checks alone have given, or the instructor in their place. Passes and certificates rest on it. */
-export function withoutMarks(standing: LessonStanding): Pick<LessonStanding, 'points' | 'pointsMax'> {
-  const { points, marks, bonus, earned, isOverridden, isLate, daysLate } = standing
-  const pointsMax = roundPoints(standing.pointsMax - (marks?.pointsMax ?? 0))
-  if (points === null) return { points, pointsMax }
-  const checked =
-    earned === null ? null : roundPoints(earned * creditAfterPenalty({ late: isLate, daysLate }, standing))
-  if (!isOverridden) return { points: checked, pointsMax }
-  // Points by hand cover the marks too, so whatever they lack is taken from the marks first.
-  const byHand = roundPoints(points - bonus)
-  return {
-    points: Math.max(rescalePoints(byHand, standing.pointsMax, pointsMax), Math.min(byHand, checked ?? 0)),
-    pointsMax,
-  }
-}
+export const withoutMarks = ({
+  checked,
+  pointsMax,
+  marks,
+}: LessonStanding): Pick<LessonStanding, 'points' | 'pointsMax'> => ({
+  points: checked,
+  pointsMax: roundPoints(pointsMax - (marks?.pointsMax ?? 0)),
+})
 
 export function hasFullPoints(standing: LessonStanding): boolean {
-  const { points, pointsMax } = standing.marks === null && standing.bonus === 0 ? standing : withoutMarks(standing)
+  const { points, pointsMax } = withoutMarks(standing)
   return (points ?? -1) >= pointsMax
 }

@@ -50,7 +50,9 @@ export async function listExplainedStandings(
   user: string,
 ): Promise<ExplainedStanding[]> {
   const all = await explain(db, classId, user, [...syllabus.values()])
-  return all.filter(({ standing: { isOptional, points, waiting } }) => !isOptional || points !== null || waiting > 0)
+  return all.filter(
+    ({ standing: own }) => !own.isOptional || own.points !== null || own.waiting > 0 || own.doubt !== '',
+  )
 }
 
 export const listMemberStandings = async (source: Source, classId: string, user: string): Promise<LessonStanding[]> =>

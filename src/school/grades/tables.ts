@@ -1,5 +1,6 @@
 import type { ColumnType, Generated } from 'kysely'
 import type { LessonScheme } from '../../contract/scheme.ts'
+import type { Doubt } from '../../contract/school-doubts.ts'
 import type { EventKind, FailedCheck } from '../../contract/school-teach.ts'
 import type { Grade } from '../../grading/grader.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
@@ -14,7 +15,10 @@ export interface Summary {
   isUngraded?: true
   /** It had no grade until a regrade, and its learner was told that it does not count as an attempt. */
   isFree?: true
-  sitting?: { passed: boolean; needed: number }
+  /** [SC134] Why the result may be wrong. */
+  doubt?: Extract<Doubt, 'checks' | 'edits' | 'copied'>
+  /** `hash`: that of its log. */
+  sitting?: { passed: boolean; needed: number; hash?: string }
 }
 
 type LaterJson<T> = ColumnType<T | null, never, string>

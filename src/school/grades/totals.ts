@@ -4,27 +4,32 @@ import { computeTotal, type TotalPart } from '../../grading/total.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import type { Facts } from './facts.ts'
-import { hasPassedDeadline, isHeld } from './release.ts'
+import { isDue, isHeld } from './release.ts'
 import { listMemberStandings } from './standings.ts'
 
 /** Its points are only those of the checks so far. */
 export const awaitsMarks = ({ marks, points, best, isOverridden }: LessonStanding): boolean =>
   marks?.points === null && points !== null && best !== null && !isOverridden
 
+/** The grader or a marker has yet to give it its first whole result. */
+export const isPending = (own: LessonStanding): boolean =>
+  (own.best === null && !own.isOverridden && own.waiting > 0) || awaitsMarks(own)
+
 /** [SC117] The mark was given to other work than that which counts now. */
 export const hasOutdatedMark = ({ marks, best }: LessonStanding, facts: Facts | undefined): boolean =>
   marks !== null && facts?.mark != null && facts.mark.submission !== best
 
-const toPart = (own: LessonStanding, now: number): TotalPart => ({
+export const toTotalPart = (own: LessonStanding, now: number): TotalPart => ({
   points: own.points,
   pointsMax: own.pointsMax,
   weight: own.weight,
   counts: own.counts,
   isExcused: own.isExcused,
   isOptional: own.isOptional,
-  isDue: own.due === null ? null : hasPassedDeadline(own.due, now),
+  isDue: isDue(own, now),
   isHeld: isHeld(own, now),
-  isPending: (own.best === null && !own.isOverridden && own.waiting > 0) || awaitsMarks(own),
+  isPending: isPending(own),
+  isInDoubt: own.doubt !== '',
 })
 
 export const loadDropLowest = async ({ db, course }: Pick<School, 'db' | 'course'>, classId: string): Promise<number> =>
@@ -33,7 +38,7 @@ export const loadDropLowest = async ({ db, course }: Pick<School, 'db' | 'course
 
 export const sumStandings = (own: readonly LessonStanding[], dropLowest: number, now: number) =>
   computeTotal(
-    own.map((one) => toPart(one, now)),
+    own.map((one) => toTotalPart(one, now)),
     dropLowest,
   )
 

@@ -100,7 +100,7 @@ async function folderOf(call: OfStaff): Promise<EditionFolder> {
 
 const IN_TOTALS: Record<CountsFor, string> = {
   nobody: 'It counts in nobody’s total.',
-  'those-with-a-grade': 'It counts only for those who have a grade.',
+  'those-with-a-grade': 'It counts only for those whose total it raises.',
   everybody: 'It still counts for everybody.',
 }
 

@@ -23,7 +23,10 @@ export interface Score {
 }
 
 const nextDeadline = (standings: readonly LessonStanding[], now: number): Date | null => {
-  const ends = standings.flatMap(({ due }) => (due !== null && endOfDeadline(due) > now ? endOfDeadline(due) : []))
+  // A lesson without a deadline joins the total when it opens.
+  const ends = standings
+    .map(({ opens, due }) => (due === null ? (opens ?? 0) : endOfDeadline(due)))
+    .filter((at) => at > now)
   return ends.length === 0 ? null : new Date(Math.min(...ends))
 }
 

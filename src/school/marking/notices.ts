@@ -15,13 +15,13 @@ function describe(own: OwnStanding, facts: Facts, answers: number, aliases: Reco
   const mark = markOf(facts, own.best)?.revision ?? 0
   const words = [own.comment, own.isHeld ? 0 : (aliases[mark] ?? mark), own.regrade?.at ?? 0, answers]
   return {
-    work: own.isHeld && own.submissions.length > 0 ? HELD : (own.best ?? ''),
+    work: (own.isHeld && own.submissions.length > 0) || own.doubt !== '' ? HELD : (own.best ?? ''),
     grade: own.isExcused ? 'excused' : own.points === null ? '' : `${own.points}/${own.pointsMax}`,
     words: words.some(Boolean) ? hashOf(JSON.stringify(words)) : '',
   }
 }
 
-/** The result of a learner's own hand-in is no news to them, unless it was held back. */
+/** The result of a learner's own hand-in is no news to them, unless it was held back or in doubt. */
 const isNews = (now: SeenGrade, seen: SeenGrade): boolean =>
   (now.words !== seen.words && now.words !== '') ||
   (now.grade !== seen.grade && now.work !== HELD && [now.work, HELD].includes(seen.work))

@@ -19,9 +19,10 @@ export async function recordRegrade(
   { key, grade, checks }: { key: string; grade: Grade; checks: string },
 ): Promise<void> {
   const isFree = summary?.isUngraded ?? summary?.isFree
+  const copied = summary?.doubt === 'copied' && { doubt: summary.doubt }
   await db
     .updateTable('regrade_results')
-    .set(toResultColumns(key, grade, { checks, ...(isFree && { isFree }) }))
+    .set(toResultColumns(key, grade, { checks, ...(isFree && { isFree }), ...copied }))
     .where((is) => is.and({ regrade_id, submission_id }))
     .where('key', 'is', null)
     .execute()

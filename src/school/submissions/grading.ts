@@ -3,6 +3,7 @@ import { GRADED_RUNS } from '../../contract/grade.ts'
 import { isDefenceId } from '../../contract/school-defences.ts'
 import { listUncountedEdits } from '../../contract/uncounted-edits.ts'
 import { gradeKey, Grader, selectLessonVariant, type Grade } from '../../grading/grader.ts'
+import { proveWithheld } from '../../grading/withheld-proof.ts'
 import { runDefenceJob } from '../defences/job.ts'
 import { gradeDefence } from '../defences/mark.ts'
 import { resolveExamForGrading } from '../exams/graded-exam.ts'
@@ -15,6 +16,7 @@ import { courseDigest, isServed } from '../ops/served-course.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { recordGrade, ungraded } from './record-grade.ts'
+import { withDoubt } from './with-doubt.ts'
 import { digestLessonChecks } from '../course/syllabus.ts'
 import { awaitsRegrade, recordRegrade } from '../regrades/results.ts'
 
@@ -103,7 +105,9 @@ export async function gradeSubmission(
     const files = await filesToGrade(ofClass, submission.class_id, graded, submission.files)
     key = gradeKey(graded, files, '', randomRuns)
     try {
-      grade = (await knownGrade(school, key)) ?? (await grader.grade(graded, files, '', { seconds, randomRuns, ended }))
+      const limits = { seconds, randomRuns, ended }
+      grade = (await knownGrade(school, key)) ?? (await grader.grade(graded, files, '', limits))
+      grade = await withDoubt(grade, graded, files, () => proveWithheld(grader, graded, limits))
     } catch (err) {
       log.error({ err, submission: id }, 'the grader failed')
       grade = { ...ungraded('the grader failed'), isTransient: true }
@@ -117,11 +121,11 @@ export async function gradeSubmission(
   else await recordRegrade(db, regrade, submission, { key, grade, checks })
 }
 
-/** The same files get the same grade. One that depended on the machine or its speed is not reused. */
+/** The same files get the same grade. One that depended on the machine or its speed, or was in doubt, is not reused. */
 async function knownGrade({ db }: School, key: string): Promise<Grade | undefined> {
   for (const table of ['submissions', 'regrade_results'] as const) {
     const same = await db.selectFrom(table).select('grade').where('key', '=', key).limit(1).executeTakeFirst()
-    if (same?.grade?.problem === '') return same.grade
+    if (same?.grade?.problem === '' && same.grade.doubt === undefined) return same.grade
   }
   return undefined
 }

@@ -2,6 +2,7 @@ import type { Grade } from '../../grading/grader.ts'
 import type { School } from '../school.ts'
 import { submissionChanged } from '../grades/changes.ts'
 import { toResultColumns } from '../grades/result-summary.ts'
+import { doubtCopiedSittings } from './copied-sittings.ts'
 
 export const ungraded = (problem: string): Grade => ({ points: 0, pointsMax: 0, problem, isUngraded: true, checks: [] })
 
@@ -13,9 +14,10 @@ export async function recordGrade(school: School, id: string, key: string, grade
       .set(toResultColumns(key, grade, { checks }))
       .where('id', '=', id)
       .where('key', 'is', null)
-      .returning('lesson')
+      .returning(['class_id as classId', 'lesson'])
       .executeTakeFirst()
     if (change) await submissionChanged(school, trx, id)
+    if (change && grade.sitting) await doubtCopiedSittings(school, trx, change)
     return change
   })
   if (recorded) school.log.info({ submission: id, lesson: recorded.lesson, points: grade.points }, 'graded')

@@ -7,7 +7,12 @@ import type { Grade } from '../../grading/grader.ts'
 export const toLearnerSubmission = (
   { id, lesson, at, grade }: { id: string; lesson: string; at: Date; grade: Grade | null },
   isHeld: boolean,
-): Submission => ({ id, lesson, at: at.getTime(), result: grade && (isHeld ? toHeldResult : toLearnerResult)(grade) })
+): Submission => ({
+  id,
+  lesson,
+  at: at.getTime(),
+  result: grade && (isHeld || grade.doubt === 'checks' ? toHeldResult : toLearnerResult)(grade),
+})
 
 /** [SC111] It says no more than the learner's own Check. A check's worth could show what the others have cost. */
 function toHeldResult({ sitting, checks, ...grade }: Grade): OfficialResult {

@@ -1,10 +1,11 @@
 import { selectRequiredLessons } from '../../contract/course-editions.ts'
+import { DOUBTS, type Doubt } from '../../contract/school-doubts.ts'
 import type { Attention, LessonSummary, Person } from '../../contract/school-teach.ts'
 import { plural } from '../../lib/plural.ts'
 import { listFormerLearners } from '../classes/former-learners.ts'
 import { toPerson } from '../classes/learners.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
-import { hasFullPoints } from '../grades/standing.ts'
+import { isEnoughToCertify } from '../grades/pass.ts'
 import { DAY } from '../limits.ts'
 import { uncheckedCopy } from '../lti/courses.ts'
 import { unsentScores } from '../lti/linked-class.ts'
@@ -19,11 +20,11 @@ export const MAX_NAMES_LISTED = 20
 const NEWS = 14 * DAY
 const SOON = 3 * DAY
 
-/** `passedOnly`: they pass the checks, and have handed in nothing. `ungraded`: all that they handed in got no grade. */
+/** `passedOnly`: they pass the checks, and have handed in nothing. */
 export interface Tally {
   summary: LessonSummary
   passedOnly: Person[]
-  ungraded: Person[]
+  doubts: { learner: Person; doubt: Doubt }[]
 }
 
 const learnersHave = (count: number): string => `${plural(count, 'learner')} ${count === 1 ? 'has' : 'have'}`
@@ -58,7 +59,7 @@ export async function listAttentionItems(
             {
               kind: 'faulty-checks',
               lesson: id,
-              text: `The withheld checks of “${title}” may be wrong. ${failures[0]}`,
+              text: `The withheld checks of “${title}” may be wrong, so it gives no grades. ${failures[0]}`,
             },
           ],
     ),
@@ -85,19 +86,26 @@ export async function listAttentionItems(
   ]
 }
 
-function ofLesson({ summary, passedOnly, ungraded }: Tally, isRegrading: boolean, now: number): Attention[] {
+function ofLesson({ summary, passedOnly, doubts }: Tally, isRegrading: boolean, now: number): Attention[] {
   const { lesson, title, outdated, due, isRetired } = summary
-  if (isRetired) return []
+  const inDoubt = [...Map.groupBy(doubts, ({ doubt }) => doubt)].flatMap(([doubt, same]) =>
+    about(
+      same.map(({ learner }) => learner),
+      {
+        kind: 'doubt',
+        lesson,
+        text: `${learnersHave(same.length)} no grade in “${title}”, because ${DOUBTS[doubt].why}.`,
+        advice: DOUBTS[doubt].advice,
+      },
+    ),
+  )
+  if (isRetired) return inDoubt
   const regrade = isRegrading
     ? `A regrade of “${title}” has been started, and is not applied yet.`
     : `${learnersHave(outdated)} a grade in “${title}” from checks that have changed since.`
   return [
     ...(isRegrading || outdated > 0 ? [{ kind: 'regrade' as const, lesson, text: regrade }] : []),
-    ...about(ungraded, {
-      kind: 'ungraded',
-      lesson,
-      text: `${learnersHave(ungraded.length)} handed in work for “${title}” that could not be graded.`,
-    }),
+    ...inDoubt,
     ...about(due !== null && now > due - SOON && now < due + NEWS ? passedOnly : [], {
       kind: 'not-handed-in',
       lesson,
@@ -150,13 +158,7 @@ async function ofPeople({ db, course, now }: School, classId: string, { rows }: 
     selectRequiredLessons([...course.lessons.values()].map(({ lesson }) => lesson)).map(({ id }) => id),
   )
   const finished = (holds_certificate ? rows : []).filter(({ standings, facts }) =>
-    standings.every(
-      (own) =>
-        !required.has(own.lesson) ||
-        hasFullPoints(own) ||
-        (!own.isOverridden &&
-          facts.get(own.lesson)?.handIns.find(({ id }) => id === own.best)?.summary?.sitting?.passed),
-    ),
+    standings.every((own) => !required.has(own.lesson) || isEnoughToCertify(own, facts.get(own.lesson))),
   )
   return [
     ...(absent > 0

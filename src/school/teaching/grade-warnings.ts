@@ -34,13 +34,9 @@ export async function listGradeWarnings(
   grades: ClassGrades,
   most: number,
 ): Promise<Attention[]> {
-  const [earlier, items, undated] = [
-    await listRegradedSinceOverride(school, classId),
-    [] as Attention[],
-    [] as string[],
-  ]
+  const [earlier, items] = [await listRegradedSinceOverride(school, classId), [] as Attention[]]
   for (const [i, { blank }] of grades.lessons.entries()) {
-    const { lesson, title, due, release, counts, isOptional } = blank
+    const { lesson, title, due, release } = blank
     const graded = grades.rows.filter(({ standings }) => standings[i]!.points !== null)
     if (graded.length === 0) continue
     const overtaken = (earlier.size === 0 ? [] : graded).filter((row) => {
@@ -66,14 +62,6 @@ export async function listGradeWarnings(
     const waitsForRelease = release === 'on-request' || (release === 'deadline' && due === null)
     if (unmarked === 0 && waitsForRelease && (due === null || hasPassedDeadline(due, school.now())))
       items.push({ kind: 'held', lesson, text: `The results of “${title}” are held back, and in nobody’s total.` })
-    if (due !== null || isOptional || !['normal', 'always'].includes(counts)) continue
-    if (grades.rows.some(({ standings }) => standings[i]!.points === null && !standings[i]!.isExcused))
-      undated.push(title)
   }
-  if (undated.length === 0) return items
-  const which = undated.length === 1 ? `“${undated[0]}” has` : `${undated.length} lessons with grades have`
-  return [
-    ...items,
-    { kind: 'no-deadline', text: `${which} no deadline, so totals do not count missing work there as 0.` },
-  ]
+  return items
 }

@@ -71,11 +71,11 @@ function later(run: Latest | undefined, facts: Facts | undefined): Latest | unde
 export function buildProgressCells({ latestOf }: LiveClass, row: ClassGrades['rows'][number]): Record<string, Cell> {
   const cells: Record<string, Cell> = {}
   for (const standing of row.standings) {
-    const { lesson, points, pointsMax, isLate, isExcused, isOverridden, waiting } = standing
+    const { lesson, points, pointsMax, isLate, isExcused, isOverridden, waiting, doubt } = standing
     const work = latestOf(row, lesson)
     if (work === undefined && points === null && !isExcused && waiting === 0) continue
     const passes = work ? work.failed.length === 0 : null
-    cells[lesson] = { points, pointsMax, isLate, isExcused, isOverridden, waiting, passes }
+    cells[lesson] = { points, pointsMax, isLate, isExcused, isOverridden, waiting, doubt, passes }
     if (awaitsMarks(standing) || hasOutdatedMark(standing, row.facts.get(lesson))) cells[lesson].isUnmarked = true
   }
   return cells

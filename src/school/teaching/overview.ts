@@ -27,25 +27,25 @@ function distributionOf(shares: readonly number[]): Distribution {
 function tallyOf(live: LiveClass, column: number, now: number): Tally {
   const { lesson, title, isRetired, pointsMax, opens, due } = live.lessons[column]!.blank
   const counts = { full: 0, late: 0, excused: 0, missing: 0, waiting: 0, outdated: 0 }
-  const [shares, passedOnly, ungraded] = [[] as number[], [] as Person[], [] as Person[]]
+  const [shares, passedOnly, doubts] = [[] as number[], [] as Person[], [] as Tally['doubts']]
   for (const row of live.rows) {
     const own = row.standings[column]!
     counts.waiting += Number(own.waiting > 0)
     counts.outdated += Number(own.isOutdated)
     if (own.isExcused) counts.excused++
+    else if (own.doubt !== '') doubts.push({ learner: row.learner, doubt: own.doubt })
     else if (own.points !== null) {
       shares.push(pointsMax === 0 ? 1 : own.points / pointsMax)
       counts.full += Number(own.points >= pointsMax)
       counts.late += Number(own.isLate)
     } else if (own.waiting === 0) {
       counts.missing += Number(own.due !== null && daysAfter(own.due, now, null) > 0)
-      if (row.facts.get(lesson)?.handIns.length) ungraded.push(row.learner)
-      else if (hasPassedOnly(live, row, own)) passedOnly.push(row.learner)
+      if (hasPassedOnly(live, row, own)) passedOnly.push(row.learner)
     }
   }
   const about = { lesson, title, isRetired, pointsMax, opens, due }
   const summary: LessonSummary = { ...about, grades: distributionOf(shares), ...counts, passedOnly: passedOnly.length }
-  return { summary, passedOnly, ungraded }
+  return { summary, passedOnly, doubts }
 }
 
 /** [SC23] The class at a glance. */
@@ -58,10 +58,8 @@ export const OVERVIEW_ROUTE = route({
     const live = await loadLiveClass(school, inClass.id)
     const tallies = live.lessons.map((_, column) => tallyOf(live, column, school.now()))
     const dropLowest = await loadDropLowest(school, inClass.id)
-    // Most of a long course has neither a grade nor a deadline, and so is in nobody's total.
     const totals = live.rows
-      .map(({ standings }) => standings.filter(({ points, due }) => points !== null || due !== null))
-      .map((standings) => sumStandings(standings, dropLowest, school.now()))
+      .map(({ standings }) => sumStandings(standings, dropLowest, school.now()))
       .filter(({ outOf }) => outOf > 0)
     const failing = listFailingWork(school, live)
     return {

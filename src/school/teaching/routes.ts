@@ -2,7 +2,7 @@ import { ACCOMMODATION_ROUTE } from './accommodations.ts'
 import { ALL_WORK_ROUTE } from './download-submissions.ts'
 import { CHECK_RUN_ROUTE } from './check-runs.ts'
 import { DECISION_ROUTES } from './decisions.ts'
-import { GRADEBOOK_ROUTE } from './gradebook.ts'
+import { GRADEBOOK_ROUTES } from './gradebook.ts'
 import { HISTORY_ROUTE } from './history.ts'
 import { REPLAY_ROUTE } from './learner-work.ts'
 import { MEMBER_ROUTES } from './members.ts'
@@ -28,6 +28,6 @@ export const TEACHING_ROUTES = [
   HISTORY_ROUTE,
   REPLAY_ROUTE,
   SIMILAR_ROUTE,
-  GRADEBOOK_ROUTE,
+  ...GRADEBOOK_ROUTES,
   ALL_WORK_ROUTE,
 ]

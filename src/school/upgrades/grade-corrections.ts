@@ -1,6 +1,6 @@
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { rankAttempts } from '../../grading/best-attempt.ts'
+import { computeLessonGrade, NO_EXCEPTIONS } from '../../grading/lesson-grade.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { NO_FACTS, type Facts } from '../grades/facts.ts'
@@ -49,10 +49,8 @@ function releasedGrade(
     const timing = { at, timeSource: 'table', late, daysLate: late ? Math.ceil(after / DAY) : 0 } as const
     return [{ ...timing, place: id, key: keys.get(id)!, grade: summary }]
   })
-  const best =
-    attempts.length > 0
-      ? rankAttempts(attempts, { ...policy, attempts: (policy.attempts ?? Infinity) + decision.extraAttempts }).best
-      : null
+  const limit = (policy.attempts ?? Infinity) + decision.extraAttempts
+  const { best } = computeLessonGrade(attempts, { ...NO_EXCEPTIONS, ...policy, checksMax: points, attempts: limit })
   return {
     points: decision.excused ? null : (decision.points ?? best?.counted ?? null),
     pointsMax: best?.grade.pointsMax ?? points,

@@ -77,7 +77,9 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
     .filter((one) => one.due !== null && !defences.includes(one) && isToDo(one) && !unsent.includes(one))
     .toSorted((a, b) => a.due! - b.due!)
   const due = owed.filter(({ lateNow }) => !lateNow?.days)
-  const overdue = owed.filter(({ lateNow, points }) => lateNow?.days && points === null).toReversed()
+  const overdue = owed
+    .filter(({ lateNow, points, doubt }) => lateNow?.days && points === null && doubt === '')
+    .toReversed()
   const closed = standings
     .filter((one) => !one.isOpen && !one.isRetired && !defences.includes(one))
     .toSorted((a, b) => a.opens! - b.opens!)
@@ -98,7 +100,7 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
       )}
       <Group
         title="Waiting for a grade"
-        lessons={standings.filter((one) => one.waiting > 0 || awaitsRelease(one))}
+        lessons={standings.filter((one) => one.waiting > 0 || one.doubt !== '' || awaitsRelease(one))}
         fact={() => ''}
       />
       <Group title="Opens next" lessons={closed} most={1} />

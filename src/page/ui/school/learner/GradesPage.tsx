@@ -40,8 +40,8 @@ export function GradesPage({ classId }: { classId: string }) {
                 You have <b>{totalText(total)}</b>.{' '}
               </>
             )}
-            A lesson is in your total from its deadline, or, if it has none, once it has a grade. To get a grade, open a
-            lesson and choose “Hand in”. Your best submission counts.
+            A lesson is in your total from its deadline. One without a deadline counts as 0 until you hand it in. To get
+            a grade, open a lesson and choose “Hand in”. Your best submission counts.
           </p>
           <p>
             <Link href={`/school/certificates/${classId}`}>Your signed certificates</Link>
@@ -101,8 +101,8 @@ interface GradeProps {
 function LessonGrade({ classId, standing, place }: GradeProps) {
   const { lesson, title, isRetired, comment, points, regrade, news, submissions } = standing
   const [hasFeedback, setFeedback] = useState(news !== undefined)
-  const canAsk =
-    points !== null || submissions.length > 0 || place === 'counted' || place === 'dropped' || news !== undefined
+  const isMissed = standing.due !== null && (place === 'counted' || place === 'dropped')
+  const canAsk = points !== null || submissions.length > 0 || isMissed || standing.doubt !== '' || news !== undefined
   const [isOpen, setOpen] = useState(false)
   const explanation = `${explainGrade(standing)} ${placeText(standing, place)}`.trim()
   const rules = useIsArchived(classId) || isRetired ? '' : rulesText(standing)

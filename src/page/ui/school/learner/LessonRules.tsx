@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { useChecks, useLesson, useProgress } from '../../../stores/index.ts'
-import { canImprove } from '../../../stores/school/standings.ts'
+import { awaitsRelease, canImprove } from '../../../stores/school/standings.ts'
 import { useCurrentClass } from '../use-school.ts'
 import { ClassChoice } from './ClassChoice.tsx'
 import { gradeText, rulesText } from './grade-text.ts'
@@ -10,9 +10,9 @@ import { handsInByItself } from './use-hand-in.ts'
 import { useIsOwnLesson, useStanding, useStandings } from './use-standings.ts'
 
 const stateText = (standing: OwnStanding): string =>
-  standing.waiting > 0
+  standing.waiting > 0 || standing.doubt !== ''
     ? 'handed in, waiting for its grade'
-    : standing.points === null && !standing.isExcused
+    : standing.points === null && !standing.isExcused && !awaitsRelease(standing)
       ? 'not handed in'
       : gradeText(standing).toLowerCase()
 

@@ -1,5 +1,6 @@
 import type { PlaceInTotal, Total } from '../../../../contract/scheme.ts'
 import { isDefenceId } from '../../../../contract/school-defences.ts'
+import { DOUBTS } from '../../../../contract/school-doubts.ts'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import type { LessonStanding } from '../../../../contract/school.ts'
 import { countText } from '../../../../views/reducers/index.ts'
@@ -37,10 +38,11 @@ export const checksMaxOf = ({ pointsMax, marks }: LessonStanding): number =>
 export function explainGrade(standing: LessonStanding): string {
   const { isExcused, isOverridden, isOutdated, isRetired, points, pointsMax, waiting, handedIn, marks, bonus } =
     standing
-  const isByWork = !isExcused && !isOverridden
+  const isByWork = !isExcused && !isOverridden && standing.doubt === ''
   const isDefence = isDefenceId(standing.lesson)
   const [work, began] = isDefence ? ['defence', 'began'] : ['submission', 'was handed in']
   return sentences(
+    standing.doubt !== '' && `There is no grade yet, because ${DOUBTS[standing.doubt].why}.`,
     isExcused && 'Excused: this lesson does not count towards the total.',
     !isExcused && isOverridden && `An instructor has set the grade to ${pointsText(points ?? 0, pointsMax)}.`,
     handedIn !== null &&
@@ -57,6 +59,9 @@ export function explainGrade(standing: LessonStanding): string {
         ? `Marking can add up to ${countText(marks.pointsMax, 'point')}.`
         : `Marking added ${pointsText(marks.points, marks.pointsMax)}.`),
     isByWork && deductionText(standing),
+    isByWork &&
+      rounded((points ?? 0) - bonus) > rounded((standing.earned ?? 0) + (marks?.points ?? 0)) &&
+      'A sitting that did not pass earned more, and the grade has its points.',
     !isExcused && bonus > 0 && `The grade includes a bonus of ${countText(bonus, 'point')}.`,
     isByWork && isOutdated && 'The checks have changed since it was graded.',
     waiting > 0 && `${countText(waiting, 'submission')} ${waiting === 1 ? 'is' : 'are'} waiting for a grade.`,
@@ -85,14 +90,17 @@ const PLACES: Partial<Record<PlaceInTotal, string>> = {
   bonus: 'Its points are a bonus.',
   dropped: 'It is among your lowest grades, so your total leaves it out.',
   practice: 'It does not count towards your total.',
+  doubt: 'Your total leaves it out until it has a grade.',
 }
 
 /** [SC110] What a lesson does in the total, unless that is obvious. */
-export function placeText({ points, weight }: LessonStanding, place: PlaceInTotal | undefined): string {
+export function placeText({ points, weight, due }: LessonStanding, place: PlaceInTotal | undefined): string {
   return sentences(
     (place && PLACES[place]) ?? false,
-    place === 'not-due' && points !== null && 'It joins your total at the deadline.',
-    place === 'counted' && points === null && 'It counts as 0 in your total.',
+    place === 'not-due' &&
+      points !== null &&
+      `It joins your total ${due === null ? 'when it opens' : 'at the deadline'}.`,
+    place === 'counted' && points === null && due !== null && 'It counts as 0 in your total.',
     weight !== 1 && place !== 'practice' && `Its points are multiplied by ${weight} in your total.`,
   )
 }

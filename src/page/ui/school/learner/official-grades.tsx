@@ -64,7 +64,7 @@ function stateOf(standing: OwnStanding, isChecked: boolean): string {
   if (standing.isSitting) return 'Running'
   if (standing.isPassed) return 'Passed'
   if (hasGrade(standing)) return 'Graded'
-  if (standing.waiting > 0 || awaitsRelease(standing)) return 'Handed in'
+  if (standing.waiting > 0 || standing.doubt !== '' || awaitsRelease(standing)) return 'Handed in'
   return isChecked ? 'Begun' : 'Not started'
 }
 
@@ -78,6 +78,7 @@ function badgeOf(standing: OwnStanding, isUnsent: boolean): ReactNode {
       </Badge>
     )
   if (waiting > 0) return <Badge>Waiting for its grade</Badge>
+  if (standing.doubt !== '') return <Badge meaning="degraded">Handed in, no grade yet</Badge>
   if (awaitsRelease(standing)) return <Badge>Handed in, results to come</Badge>
   return isLate && !isExcused && !isOverridden && <Badge>Handed in late</Badge>
 }

@@ -82,10 +82,10 @@ export function GradeTable({ rows, lessons, onOpen }: GradeTableProps) {
                   </>
                 )}
               </td>
-              {lessons.map(({ lesson }, column) => (
+              {lessons.map(({ lesson, due }, column) => (
                 <td key={lesson}>
                   <button type="button" {...buttonAt(i + 1, column)} onClick={() => onOpen(lesson, { id, name })}>
-                    <CellText cell={cells[lesson]} place={places[lesson]} />
+                    <CellText cell={cells[lesson]} place={places[lesson]} hasDeadline={due !== null} />
                   </button>
                 </td>
               ))}
@@ -107,8 +107,14 @@ const PLACES: Partial<Record<PlaceInTotal, string>> = {
   pending: 'to mark',
 }
 
-function CellText({ cell, place }: { cell: Cell | undefined; place: PlaceInTotal | undefined }) {
-  if (cell === undefined && (place === 'counted' || place === 'dropped'))
+interface CellProps {
+  cell: Cell | undefined
+  place: PlaceInTotal | undefined
+  hasDeadline: boolean
+}
+
+function CellText({ cell, place, hasDeadline }: CellProps) {
+  if (cell === undefined && hasDeadline && (place === 'counted' || place === 'dropped'))
     return <small>{place === 'counted' ? 'Missing' : 'Missing, dropped'}</small>
   if (cell === undefined)
     return (
@@ -116,9 +122,16 @@ function CellText({ cell, place }: { cell: Cell | undefined; place: PlaceInTotal
         –
       </small>
     )
-  const { points, pointsMax, isLate, isExcused, isOverridden, isUnmarked, passes, waiting } = cell
+  const { points, pointsMax, isLate, isExcused, isOverridden, isUnmarked, passes, waiting, doubt } = cell
   const hourglass = waiting > 0 && <Hourglass aria-hidden="true" />
   if (isExcused) return <small>Excused</small>
+  if (doubt !== '')
+    return (
+      <>
+        <Mark meaning="failed" />
+        <small>In doubt</small>
+      </>
+    )
   if (points === null)
     return (
       <>

@@ -1,4 +1,5 @@
 import { Link } from 'wouter'
+import { DOUBTS } from '../../../../../contract/school-doubts.ts'
 import { LATEST_RUN, type LearnerInLesson, type Person } from '../../../../../contract/school-teach.ts'
 import { getErrorMessage } from '../../../../../lib/error-message.ts'
 import { plural } from '../../../../../lib/plural.ts'
@@ -97,6 +98,7 @@ function Grade({ standing, written }: LearnerInLesson) {
     <div className={styles.grade}>
       <b>{gradeText(standing)}</b>
       {explanation !== '' && <p>{explanation}</p>}
+      {standing.doubt !== '' && <p>{DOUBTS[standing.doubt].advice}</p>}
       <p className={common.soft}>
         {joinWithDots(
           due === null ? 'No deadline' : `Due ${timeText(due)}`,

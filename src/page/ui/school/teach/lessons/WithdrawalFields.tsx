@@ -9,8 +9,8 @@ import { useClass } from '../use-class.ts'
 
 const CHOICES: Record<CountsFor, string> = {
   nobody: 'Nobody',
-  'those-with-a-grade': 'Those who have a grade',
-  everybody: 'Everybody, with missing work as 0 after the deadline',
+  'those-with-a-grade': 'Those whose total it raises',
+  everybody: 'Everybody, with missing work as 0',
 }
 
 /** [SC106] [SC114] Whether a lesson still counts once it is withdrawn, and what that does to the totals. */

@@ -20,7 +20,7 @@ const NAMES = 3
 
 const MEANINGS: Partial<Record<Attention['kind'], Meaning>> = {
   'faulty-checks': 'failed',
-  ungraded: 'failed',
+  doubt: 'failed',
   scores: 'failed',
   certificate: 'healthy',
 }
@@ -44,7 +44,7 @@ export function NeedsAttention({ onOpen }: { onOpen: Open }) {
         <ShortList first={ITEMS}>
           {attention.map((item, i) => (
             <Item
-              key={`${item.kind} ${item.lesson} ${item.kind === 'grading-yaml' && i} ${item.otherClass && item.otherClass.id + item.learners![0]!.id}`}
+              key={`${item.kind} ${item.lesson} ${item.advice} ${item.kind === 'grading-yaml' && i} ${item.otherClass && item.otherClass.id + item.learners![0]!.id}`}
               item={item}
               onOpen={onOpen}
             />
@@ -56,7 +56,7 @@ export function NeedsAttention({ onOpen }: { onOpen: Open }) {
 }
 
 function Item({ item, onOpen }: { item: Attention; onOpen: Open }) {
-  const { kind, text, lesson, learners = [] } = item
+  const { kind, text, lesson, learners = [], advice = ADVICE[kind] } = item
   const id = useId()
   const action = useActionFor(item, onOpen)
   return (
@@ -67,7 +67,7 @@ function Item({ item, onOpen }: { item: Attention; onOpen: Open }) {
           <p id={id}>
             <InlineCode text={text} />
           </p>
-          {ADVICE[kind] && <p className={common.soft}>{ADVICE[kind]}</p>}
+          {advice && <p className={common.soft}>{advice}</p>}
           {lesson !== undefined && learners.length > 0 && (
             <p className={styles.names}>
               {learners.slice(0, NAMES).map((learner) => (
@@ -103,9 +103,9 @@ function useActionFor(
     show('grades', { grades: { ...FIRST_VIEW.grades, ...filters } })
   switch (kind) {
     case 'faulty-checks':
+    case 'doubt':
       return ['Open the lesson', () => onOpen(lesson)]
     case 'regrade':
-    case 'ungraded':
       return [canEdit ? 'Regrade…' : 'Open the lesson', () => onOpen(lesson)]
     case 'corrections':
     case 'course-changed':
@@ -123,7 +123,6 @@ function useActionFor(
       return ['Mark it', () => show('marking', { marking: { lesson, learner: '' } })]
     case 'held':
       return [canEdit ? 'Release them…' : 'Open the scheme', () => show('scheme')]
-    case 'no-deadline':
     case 'copied-rules':
       return ['Check the dates', () => show('dates')]
     case 'scores':
