@@ -15,7 +15,7 @@ export interface ClassSettings {
   name: string
   /** Anybody can join from the sign-in page. */
   isOpen: boolean
-  /** Only those on the roster can join as learners. */
+  /** Once it has a roster, only those on it can join as learners. */
   isRosterOnly: boolean
   handsInOnPass: boolean
   /** The course is not complete yet, so nobody gets the certificate for all of it. */
@@ -66,20 +66,28 @@ export interface Member extends Person {
   /** When they deleted their account. The class keeps their records. */
   deleted: number | null
   entry: RosterEntry | null
+  /** [SC178] An instructor, a platform or single sign-on has given or confirmed the account's name. */
+  isNameConfirmed: boolean
+}
+
+/** [SC179] A learner without a place, who has the name of a free one. Until that is confirmed, the place is not theirs. */
+export interface NameClaim {
+  learner: Person
+  entry: RosterEntry
 }
 
 export interface Roster extends ClassSettings {
   /** How many invitation links still work. */
   invitations: number
   members: Member[]
+  /** Without the places in `claims`. */
   notJoined: RosterEntry[]
+  claims: NameClaim[]
   former: FormerLearner[]
 }
 
 /** What a file does, or would do, to a class's roster. */
 export interface RosterImport {
-  /** From now on, only those on the roster can join. */
-  closesClass: boolean
   /** The headings from which each value is read. */
   columns: Record<'name' | 'studentNumber' | 'email', string>
   /** All the file's headings, and the columns among them that were read, counted from 0. */

@@ -13,11 +13,15 @@ export type Role = 'learner' | 'assistant' | 'instructor'
 export interface Account {
   id: string
   name: string
-  /** An owner creates classes, and is an instructor in all of them. */
+  /** An owner is an instructor in all classes. */
   isOwner: boolean
   /** `handsInOnPass`: where attempts are unlimited, the page hands in work that passes its checks. */
   classes: { id: string; name: string; role: Role; handsInOnPass: boolean; isArchived?: true }[]
 }
+
+/** [SC181] An owner, or whoever is an instructor in any class, even an archived one. */
+export const mayCreateClasses = ({ isOwner, classes }: Account): boolean =>
+  isOwner || classes.some(({ role }) => role === 'instructor')
 
 export interface SignInResponse {
   /** Sent as a bearer token. No cookie is needed, so a session also works in another site's frame. */
@@ -31,13 +35,17 @@ export interface SignInResponse {
 export interface Invitation {
   role: Role | 'owner'
   className: string | null
-  /** Whether a learner gives their student number or email address, to take their place on the class's roster. */
-  studentId: 'required' | 'optional' | null
+  /** [SC177] For a personal link: the name that the roster has. */
+  invitee: string | null
+  /** For a class's common link, if the class has a roster: whether it admits only that roster's people. */
+  roster: 'only' | 'also-others' | null
 }
 
 /** The body of every error response. `message` is written for the user. */
 export interface ErrorResponseBody {
   message: string
+  /** [SC180] The class to which the caller has been moved from the one that they asked about. */
+  movedTo?: string
 }
 
 export interface Submission {

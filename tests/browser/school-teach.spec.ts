@@ -256,10 +256,10 @@ test('[SC25] [SC5] [SC64] a term’s dates are filled in, saved together and cop
 const numberOf = (n: number): string => String(4_100_000 + n)
 
 /** 51 learners from the roster join, with grades and runs of Check. */
-async function fillClass(id: string, link: string): Promise<void> {
+async function fillClass(id: string, links: readonly string[]): Promise<void> {
   const decision = { extension: null, late: null, excused: false, comment: '' }
   for (let n = 1; n <= 51; n++) {
-    const learner = await enrolled(link, `Learner ${n}`, numberOf(n))
+    const learner = await enrolled(links[n - 1]!, `Learner ${n}`)
     const give = (lesson: string, points: number) =>
       asUser(owner, 'PUT', `/api/classes/${id}/members/${learner.id}/lessons/${lesson}`, { ...decision, points })
     const run = (lesson: string, failed: unknown[]) =>
@@ -290,7 +290,11 @@ test('[SC63] [SC23] [SC25] [SC5] a class with a roster and an assistant', async 
   await button(owner, 'Import the roster').click()
   await expect(region('Roster')).toContainText('0 of the 54 on the roster have joined')
   await expect(enrolled(link, 'A Stranger')).rejects.toThrow('only for those on its roster')
-  await fillClass(id, link)
+  const [download] = await Promise.all([
+    owner.waitForEvent('download'),
+    button(owner, 'Download personal links').click(),
+  ])
+  await fillClass(id, fs.readFileSync(await download.path(), 'utf8').match(/http\S+/g)!)
 
   await tab('Overview')
   await expect(attention('3 of the 54 on the roster have not joined')).toBeInViewport({ ratio: 1 })

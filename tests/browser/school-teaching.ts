@@ -77,7 +77,7 @@ export const sendAs =
     asUser(page, method, address, body)
 
 /** A learner who needs no browser. */
-export async function enrolled(link: string, name: string, studentId = ''): Promise<{ id: string; send: Send }> {
+export async function enrolled(link: string, name: string): Promise<{ id: string; send: Send }> {
   const headers: Record<string, string> = {}
   const send: Send = async (method, address, body) => {
     const request = { method, headers, body: JSON.stringify(body) }
@@ -85,7 +85,7 @@ export async function enrolled(link: string, name: string, studentId = ''): Prom
     if (!response.ok) throw new Error(await response.text())
     return response.status === 204 ? undefined : response.json()
   }
-  const person = { code: link.split('/').at(-1), name, studentId, username: name.replace(' ', '.').toLowerCase() }
+  const person = { code: link.split('/').at(-1), name, username: name.replace(' ', '.').toLowerCase() }
   const password = 'walrus lantern thimble'
   const { token, account } = await send<SignInResponse>('POST', '/api/accounts/password', { ...person, password })
   headers['authorization'] = `Bearer ${token}`

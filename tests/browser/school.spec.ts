@@ -30,7 +30,6 @@ async function newClass(name: string, role: string, roster?: string): Promise<{ 
   const { id } = await asUser<{ id: string }>(owner, 'POST', '/api/classes', { name })
   if (roster !== undefined) {
     await asUser(owner, 'PUT', `/api/classes/${id}/roster`, { name: 'a.csv', base64: btoa(roster), isPreview: false })
-    await asUser(owner, 'PUT', `/api/classes/${id}`, { name, isOpen: false, isRosterOnly: true })
   }
   return { id, ...(await asUser<{ link: string }>(owner, 'POST', `/api/classes/${id}/invitations`, { role })) }
 }
@@ -87,12 +86,17 @@ test('[SC1] [SC72] people join by a link, come back with a passkey or a code, an
 test('[SC70] [SC73] [SC74] on a shared computer, a learner joins with a password, and leaves nothing behind', async ({
   browser,
 }) => {
-  const { link } = await newClass('Lab', 'learner', 'Name,Student number\nLearner Two,1002')
+  const { id, link } = await newClass('Lab', 'learner', 'Name,Student number\nLearner Two,1002')
   const page = await newDevice(browser)
   await page.goto(link)
+  await expect(page.getByText('open the personal link')).toBeVisible()
+  await review(page, 'roster-only')
+  await owner.goto(`${school.origin}/#/school/teach/${id}/people`)
+  await owner.reload()
+  await button(owner, 'Personal link for Learner Two').click()
+  await page.goto(await owner.locator('main code').innerText())
   await page.getByLabel('This is a shared computer').check()
-  await page.getByLabel('Your full name').fill('Learner Two')
-  await page.getByLabel('Your student number or email address').fill('1002')
+  await expect(page.getByLabel('Your full name')).toHaveValue('Learner Two')
   await page.getByRole('radio', { name: 'With a password' }).check()
   await page.getByLabel('Choose a username').fill('two')
   await page.getByLabel('Choose a password').fill(PASSWORD)

@@ -49,7 +49,7 @@ it('[Z10] a released sitting of the drill passes after its template and its rule
   })
 })
 
-it('[Z9] [Z10] `grade` and `verify` use an archived edition after a change', async () => {
+it('[Z9] [Z10] [GR21] `grade` and `verify` use an archived edition after a change, if the instructor allows it', async () => {
   vi.stubEnv('FAULTLINE_PASSPHRASE', 'a passphrase of words')
   made = folder(QUIZ_COURSE)
   expect(await run('archive')).toMatchObject({ code: 0 })
@@ -67,7 +67,14 @@ it('[Z9] [Z10] `grade` and `verify` use an archived edition after a change', asy
 
   edit(`${QUIZ_FOLDER}/start/shop/ping.txt`, 'pong', 'broken')
   edit(`${QUIZ_FOLDER}/lesson.md`, /minutes: 10([^]*)points: 14([^]*)tasks: 2/, 'minutes: 3$1points: 9$2tasks: 1')
-  expect(await run('grade', 'class', '--out', 'results')).toMatchObject({ code: 0 })
+  expect(await run('grade', 'class', '--out', 'results')).toMatchObject({ code: 1 })
+  expect(JSON.parse(fs.readFileSync(at('results/results.json'), 'utf8'))).toMatchObject({
+    results: [],
+    ungraded: [{ problem: expect.stringContaining(`adding "${lesson.edition}" to the lesson's \`editions\``) }],
+  })
+  fs.mkdirSync(at('withheld'))
+  fs.writeFileSync(at('withheld/grading.yaml'), `lessons:\n  01-quiz:\n    editions: ["${lesson.edition}"]\n`)
+  expect(await run('grade', 'class', '--withheld', 'withheld', '--out', 'results')).toMatchObject({ code: 0 })
   const { results } = JSON.parse(fs.readFileSync(at('results/results.json'), 'utf8')) as { results: unknown[] }
   const notes = [
     expect.stringContaining(`edition ${lesson.edition} of the lesson: 10 minutes, 9 of 14 points to pass`),

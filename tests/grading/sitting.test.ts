@@ -1,9 +1,10 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, utimesSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { SECOND } from '../../src/lib/time.ts'
 import { planSitting, toTimedCommand } from '../../src/course/sitting/plan.ts'
 import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
+import { writeFiles } from '../../src/publish/autograder/folders.ts'
 import { quiz, QUIZ, recordOf } from '../course/sitting/quiz.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import type { Written } from './platforms/prove.ts'
@@ -78,6 +79,17 @@ it('[Z5] [A6] from sittings to a badge with skills and conditions, whose evidenc
   expect(stdout).toMatch(/Parting: 5/)
   expect(stdout).toContain('the sitting was played again, with the same result and the same log')
   expect(code).toBe(0)
+})
+
+it('[GR20] only the first sitting of an official exam counts, unless grading.yaml allows more', async () => {
+  const files = { 'twice/Good/sitting.json': sat(1, { commands: [] }), 'twice/Good/sitting (1).json': sat(2) }
+  writeFiles(made.dir, { ...files, 'retake/grading.yaml': 'lessons:\n  01-quiz:\n    attempts: 2\n' })
+  Object.keys(files).forEach((file, i) => utimesSync(path.join(made.dir, file), 1000 + i, 1000 + i))
+  const pointsWith = async (...options: string[]) => {
+    await run('grade', 'twice', '--out', 'twice-results', ...options)
+    return (JSON.parse(read('twice-results/results.json')) as Written).results.map(({ points }) => points)
+  }
+  expect([await pointsWith(), await pointsWith('--withheld', 'retake')]).toEqual([[4], [14]])
 })
 
 it('[Z5] `test` plays one sitting, and names the moments', async () => {

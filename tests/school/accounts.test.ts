@@ -3,10 +3,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import { ownerLink } from '../../src/school/classes/invitations.ts'
 import { DAY, MINUTE } from '../../src/school/limits.ts'
 import type { ProviderLogin, SignInMethods } from '../../src/contract/school-accounts.ts'
+import type { Roster } from '../../src/contract/school-teach.ts'
 import type { Account, ErrorResponseBody, SignInResponse } from '../../src/contract/school.ts'
 import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
 import { readIdentity } from '../../src/school/accounts/oidc/claims.ts'
 import { CLIENT, startProvider } from './oidc-provider.ts'
+import { downloadCodes } from './personal-links.ts'
 
 /** Passkeys need a browser: tests/browser/school.spec.ts. */
 const test = useSchool()
@@ -35,7 +37,6 @@ async function newClass(roster?: string) {
   if (roster !== undefined) {
     const file = { name: 'roster.csv', base64: Buffer.from(roster).toString('base64'), isPreview: false }
     await test.json(instructor, 'PUT', `/api/classes/${id}/roster`, file)
-    await test.json(instructor, 'PUT', `/api/classes/${id}`, { name: 'A class', isOpen: false, isRosterOnly: true })
   }
   return { id, instructor, code: await invitation(instructor, id, 'learner') }
 }
@@ -226,6 +227,38 @@ describe('[SC71] the college’s sign-in', () => {
     expect(await test.json(instructor, 'GET', `/api/classes/${id}/members`)).toMatchObject({ notJoined: [] })
     const { account } = await personIn(await enter({ sub: '1' }))
     expect(account).toMatchObject({ id: one.id, name: 'Learner One', classes: [{ id, role: 'learner' }] })
+  })
+
+  it('[SC176] [SC177] needs a personal link for a place that it cannot vouch for, whatever the name', async () => {
+    const { id, instructor, code } = await newClass('Name,Student number\nLearner One,2001\nLearner Two,2002')
+    const path = `/api/classes/${id}`
+    const [codes, one] = [await downloadCodes(test, instructor, path), { sub: 'unnumbered', name: 'Learner One' }]
+    await test.json(instructor, 'PUT', path, { name: 'A class', isOpen: true })
+    for (const common of [code, id])
+      expect(await refusal(await enter(one, common))).toEqual(saying(422, 'personal link'))
+    const first = await personIn(await enter(one, codes['Learner One']))
+    const second = await personIn(await enter({ sub: 'numbered', name: 'Dos', number: 2002 }, id))
+    expect((await accept(codes['Learner Two']!)).status).toBe(410)
+    expect((await test.json<Roster>(instructor, 'GET', `${path}/members`)).members).toMatchObject([
+      { id: second.id, entry: { name: 'Learner Two' }, isNameConfirmed: true },
+      { id: instructor.id },
+      { id: first.id, entry: { name: 'Learner One' } },
+    ])
+  })
+
+  it('[SC176] [SC179] gives a member their place on a roster that is imported later, by their name or their number', async () => {
+    const { id, instructor, code } = await newClass()
+    const people = [
+      { sub: 'by name', name: 'Learner One' },
+      { sub: 'by number', name: 'Dos', number: 3002 },
+    ]
+    for (const person of people) await personIn(await enter(person, code))
+    const base64 = btoa('Name,Student number\nLearner One,3001\nLearner Two,3002')
+    await test.json(instructor, 'PUT', `/api/classes/${id}/roster`, { name: 'roster.csv', base64 })
+    const roster = () => test.json<Roster>(instructor, 'GET', `/api/classes/${id}/members`)
+    expect(await roster()).toMatchObject({ claims: [], notJoined: [{ name: 'Learner Two' }] })
+    await personIn(await enter(people[1]!, code))
+    expect((await roster()).notJoined).toEqual([])
   })
 
   /** Entra ID has everything in its ID token, and never says that an address is verified. */

@@ -14,6 +14,7 @@ import { DAY } from '../../src/school/limits.ts'
 import { recordGrade } from '../../src/school/submissions/record-grade.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
+import { downloadCodes } from './personal-links.ts'
 
 const test = useSchool([LESSON], {
   'grading.yaml': 'lessons:\n  01-first-endpoint:\n    overrides:\n      "2002": {excused: true}\n',
@@ -38,21 +39,20 @@ async function classWithRoster() {
   await upload(false)
   const { link } = await test.json<{ link: string }>(instructor, 'POST', `${path}/invitations`, { role: 'learner' })
   const code = link.split('/').at(-1)
-  const join = (who: Person, studentId = '') => refusal(who, 'POST', '/api/invitations/accept', { code, studentId })
-  return { id, instructor, path, code, join }
+  const personal = await downloadCodes(test, instructor, path)
+  const join = (who: Person, name?: string) =>
+    refusal(who, 'POST', '/api/invitations/accept', { code: name === undefined ? code : personal[name] })
+  return { id, instructor, path, join }
 }
 
 const attentionIn = async (instructor: Person, path: string) =>
   (await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention.map(({ kind }) => kind)
 
 it('[SC63] learners take their place on the roster, and its import keeps everybody else out', async () => {
-  const { instructor, path, code, join } = await classWithRoster()
-  const [one, other] = [await test.addPerson('learner', undefined, 'Uno'), await test.addPerson('learner')]
-  expect(await test.json(null, 'POST', '/api/invitations/preview', { code })).toMatchObject({ studentId: 'required' })
+  const { instructor, path, join } = await classWithRoster()
+  const one = await test.addPerson('learner', undefined, 'Uno')
   expect(await join(one)).toContain('only for those on its roster')
-  expect(await join(one, '1002')).toContain('not on the class’s roster')
-  expect(await join(one, ' 1001')).toMatch(/^200/)
-  expect(await join(other, 'ONE@school.example')).toContain('already joined')
+  expect(await join(one, 'Learner One')).toMatch(/^200/)
 
   const { members, notJoined } = await test.json<Roster>(instructor, 'GET', `${path}/members`)
   expect(notJoined).toMatchObject([{ name: 'Learner Two' }])
@@ -73,7 +73,7 @@ it('[SC63] learners take their place on the roster, and its import keeps everybo
 it('[SC4] grading.yaml finds a learner by their student number', async () => {
   const { instructor, path, join } = await classWithRoster()
   const two = await test.addPerson('learner')
-  await join(two, '2002')
+  await join(two, 'Learner Two')
   expect(await test.json(two, 'GET', `${path}/standings`)).toMatchObject([{ isExcused: true }])
   expect(await attentionIn(instructor, path)).toEqual(['not-joined'])
 })
@@ -81,12 +81,13 @@ it('[SC4] grading.yaml finds a learner by their student number', async () => {
 it('[SC17] whoever deletes their account cannot join anew, and gets their grades back with a recovery code', async () => {
   const { id, instructor, path, join } = await classWithRoster()
   const first = await test.addPerson('learner', undefined, 'Learner One')
-  await join(first, '1001')
+  await join(first, 'Learner One')
   await addGraded(test, id, first, { points: 4 })
   await test.json(first, 'POST', '/api/account/deletion', { name: 'Learner One' })
   const second = await test.addPerson('learner', undefined, 'learner  one')
   await test.json(instructor, 'PUT', path, { name: 'A class', isOpen: true, isRosterOnly: false })
-  for (const studentId of ['', '1001']) expect(await join(second, studentId)).toMatch(/^409.*recovery code/)
+  expect(await join(second)).toMatch(/^409.*recovery code/)
+  expect(await join(second, 'Learner One')).toMatch(/^410/)
   const issued = await test.json(instructor, 'POST', `${path}/members/${first.id}/recovery-code`)
   const { token } = await test.json<Person>(null, 'POST', '/api/sessions/recovery', issued)
   expect(await test.json({ ...first, token }, 'GET', `${path}/standings`)).toMatchObject([{ points: 4, attempts: 1 }])

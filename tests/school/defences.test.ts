@@ -54,8 +54,8 @@ for (const database of ['embedded', 'server'] as const)
       const test = useSchool([DEFENDED], {}, {}, database)
 
       /** A class whose defence has three challenges. */
-      async function scheduled(terms: object = {}) {
-        const made = await defenceClass(test)
+      async function scheduled(terms: object = {}, holdsResults = false) {
+        const made = await defenceClass(test, { holdsResults })
         await made.schedule({ challenges: 3, ...terms })
         async function draw(who: Person, challenges = madeUp(3)) {
           await refreshAllDraws(test.school)
@@ -353,6 +353,25 @@ for (const database of ['embedded', 'server'] as const)
         const { replay, answers } = await result(instructor)
         expect(replay!.marks).toEqual(answers.map(({ mark }) => mark))
         expect([(await result()).replay, (await standing(who)).points]).toEqual([null, 2])
+      })
+
+      it('[DF30] holds results by default, and shows no challenge while a classmate can still sit', async () => {
+        const due = test.time + DAY
+        const { ready, sit, decide, standing } = await scheduled({ due }, true)
+        const [who, extended] = [await ready(), await ready(), await ready()]
+        await decide(extended, { extension: due + 2 * DAY })
+        const { result, challenges } = await sit(who)
+        expect([await result(), (await standing(who)).points]).toEqual([{ waitsFor: 'release' }, null])
+        test.time = due + DAY
+        expect(await result()).toMatchObject({ score: 2 })
+        expect(JSON.stringify([await result(), await test.json(who, 'GET', '/api/account/data')])).not.toContain(
+          'SECRET',
+        )
+        await sit(extended)
+        expect((await result()).answers.map(({ challenge }) => challenge)).toEqual(challenges)
+
+        const undated = await scheduled({}, true)
+        expect(await (await undated.sit(await undated.ready())).result()).toEqual({ waitsFor: 'release' })
       })
 
       it('[DF28] follows copies, moves, renamed lessons, archiving and erasure', async () => {

@@ -66,10 +66,15 @@ export class TestSchool {
     await this.school.db.insertInto('lesson_schemes').values({ class_id, lesson, scheme }).execute()
   }
 
-  /** Adds somebody who is signed in, without a passkey. */
+  /** Adds somebody who is signed in, without a passkey. Their name is confirmed if they start in a class. */
   async addPerson(role: Role | 'owner', inClass?: string, name: string = role): Promise<Person> {
     const { db } = this.school
-    const user = db.insertInto('users').values({ name, is_owner: role === 'owner', created_at: new Date(this.time) })
+    const user = db.insertInto('users').values({
+      name,
+      is_name_confirmed: inClass !== undefined,
+      is_owner: role === 'owner',
+      created_at: new Date(this.time),
+    })
     const { id } = await user.returning('id').executeTakeFirstOrThrow()
     if (role !== 'owner' && inClass !== undefined) await enrol(db, inClass, id, role, this.time)
     return { id, token: (await signIn(db, id, this.time)).token }

@@ -119,8 +119,8 @@ it('[SC63] says that it has found no student number, and reads the column that i
 it('[SC63] a new roster keeps who is who, and matches by name only where that is certain', () => {
   const listed = (name: string, studentNumber: string) => ({ name, studentNumber, email: '' })
   const old = [
-    { ...listed('Learner One', '01'), user_id: 'one' },
-    { ...listed('Learner Gone', '9'), user_id: null },
+    { ...listed('Learner One', '01'), id: 'kept', user_id: 'one' },
+    { ...listed('Learner Gone', '9'), id: 'gone', user_id: null },
   ]
   const next = [
     listed('Learner Renamed', '1'),
@@ -132,9 +132,10 @@ it('[SC63] a new roster keeps who is who, and matches by name only where that is
     { id: 'one', name: 'Learner Two' },
     { id: 'two', name: 'two, learner' },
     { id: 'three', name: 'Namesake' },
-  ]
+  ].map((one) => ({ ...one, isNameConfirmed: true }))
   const { entries, ...change } = matchRoster(next, old, learners)
   expect(entries.map(({ user_id }) => user_id)).toEqual(['one', 'two', null, null])
+  expect(entries[0]!.id).toBe('kept')
   expect(change).toEqual({ added: ['Learner Two', 'Namesake', 'Namesake'], removed: ['Learner Gone'], matched: 1 })
 })
 

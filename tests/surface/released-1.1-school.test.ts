@@ -32,11 +32,13 @@ const standingOf = async (who: Person, id: string) =>
 
 /** [SC174] Nobody had chosen when these are released, so whoever has no result yet now waits for it. */
 const withHeldDefaults = (body: object): object =>
-  JSON.parse(JSON.stringify(body), (_key, value: Partial<LessonStanding> | null) =>
-    value?.release && !value.best && [exam.lesson, toDefenceId(defence.lesson)].includes(value.lesson!)
-      ? { ...value, release: 'on-request' }
-      : value,
-  ) as object
+  JSON.parse(JSON.stringify(body), (key, value: Partial<LessonStanding> | null) => {
+    const held = [exam.lesson, toDefenceId(defence.lesson)]
+    // [SC176] It now has no effect without a roster, and is on by default.
+    if (key === 'isRosterOnly') return true
+    if (held.includes(key) && String(value) === 'not-done') return 'held'
+    return value?.release && !value.best && held.includes(value.lesson!) ? { ...value, release: 'on-request' } : value
+  }) as object
 
 async function waitForGrade(who: Person, lesson: string): Promise<LessonStanding> {
   await test.json(people.owner, 'PUT', `${inClass}/scheme`, { lessons: { [lesson]: { release: 'at-once' } } })

@@ -1,6 +1,5 @@
 import { sql } from 'kysely'
 import { refuseArchivingMidSitting } from '../classes/archive.ts'
-import { selectImportedEntries } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { refuseIfDefended } from '../defences/schedule.ts'
 import { HttpError, type Call } from '../http/route.ts'
@@ -35,25 +34,6 @@ async function keepSittingsOutOfArchive(undone: Undone): Promise<void> {
     await refuseArchivingMidSitting(undone.db, undone.last.class_id, undone.call.school.now())
 }
 
-async function keepClassJoinable(undone: Undone): Promise<void> {
-  const { db, last } = undone
-  if (last.other_class_id !== null || !['classes', 'roster_entries'].some((one) => rowsOf(undone, one).length > 0))
-    return
-  const closed = db
-    .selectFrom('classes')
-    .select('id')
-    .where('id', '=', last.class_id)
-    .where('is_roster_only', '=', true)
-  if (
-    (await closed.executeTakeFirst()) &&
-    !(await selectImportedEntries(db, last.class_id).limit(1).executeTakeFirst())
-  )
-    throw new HttpError(
-      409,
-      'Undoing this would leave the class without a roster, and so nobody could join it. Import a roster, or admit others under Settings.',
-    )
-}
-
 async function keepDefences(undone: Undone): Promise<void> {
   for (const { lesson, after } of rowsOf(undone, 'defences'))
     if (after === null) await refuseIfDefended(undone.db, { class_id: undone.last.class_id, lesson: lesson! })
@@ -77,8 +57,8 @@ async function keepLessons(undone: Undone): Promise<void> {
   }
 }
 
-const GUARDS = [keepOwnersRights, keepSittingsOutOfArchive, keepClassJoinable, keepDefences, keepLessons]
-const GUARDED = ['members', 'users', 'classes', 'roster_entries', 'defences', 'class_lessons']
+const GUARDS = [keepOwnersRights, keepSittingsOutOfArchive, keepDefences, keepLessons]
+const GUARDED = ['members', 'users', 'classes', 'defences', 'class_lessons']
 
 /** [SC148, SC149] Refuses an undo that has left a class as no action may. `db` is its transaction, and `undo` its id. */
 export async function refuseForbiddenResult(call: Call<'staff'>, db: Db, last: ActionRow, undo: string): Promise<void> {

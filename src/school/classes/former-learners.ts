@@ -27,7 +27,15 @@ export async function listFormerLearners(db: Db, classId: string): Promise<Forme
     .leftJoin('roster_entries as entry', (join) =>
       join.onRef('entry.user_id', '=', 'former.user_id').onRef('entry.class_id', '=', 'former.class_id'),
     )
-    .select(['users.id', 'users.name', 'deleted_at', 'left_at', 'accommodation', 'classes.name as movedTo'])
+    .select([
+      'users.id',
+      'users.name',
+      'is_name_confirmed',
+      'deleted_at',
+      'left_at',
+      'accommodation',
+      'classes.name as movedTo',
+    ])
     .select(['entry.id as entry_id', 'entry.name as entry_name', 'student_number', 'email', 'is_from_platform'])
     .execute()
   return rows
@@ -37,6 +45,7 @@ export async function listFormerLearners(db: Db, classId: string): Promise<Forme
       movedTo,
       role: 'learner',
       accommodation: row.accommodation ?? NO_ACCOMMODATION,
+      isNameConfirmed: row.is_name_confirmed,
       group: null,
       joined: 0,
       left: row.left_at?.getTime() ?? null,

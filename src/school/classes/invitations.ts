@@ -8,15 +8,12 @@ import { DAY } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { learnersChanged } from '../grades/changes.ts'
+import { resolveRosterEntry, claimRosterEntry, type Joiner } from './admission.ts'
 import { admitsNobody } from './archive.ts'
 import { formerAccommodation } from './former-learners.ts'
-import { resolveRosterEntry, claimRosterEntry, type Joiner } from './roster.ts'
 
 /** The secret in an invitation's link, or the id of a class with open enrolment. */
 export const codeField = z.string().check(z.maxLength(100))
-
-/** A student number or an email address; '' for none. */
-export const studentIdField = z._default(z.string().check(z.maxLength(200)), '')
 
 /** A link for learners serves a whole class. One that gives more rights works only once. */
 const TERMS = {
@@ -26,18 +23,19 @@ const TERMS = {
   owner: { uses_left: 1, days: 1 },
 }
 
-/** The secret is behind the hash, so that it reaches no server's log. */
+/** The secret is behind the hash, so that it reaches no server's log. `entry_id` makes it a personal link. */
 export async function invite(
-  { db, now }: School,
+  { db, now }: Pick<School, 'db' | 'now'>,
   origin: string,
   class_id: string | null,
   role: Invitation['role'],
+  entry_id: string | null = null,
 ): Promise<{ link: string; expires: number }> {
   const [code, { uses_left, days }] = [newSecret(), TERMS[role]]
   const expires = now() + days * DAY
   await db
     .insertInto('invitations')
-    .values({ hash: hashOf(code), class_id, role, uses_left, expires_at: new Date(expires) })
+    .values({ hash: hashOf(code), class_id, role, entry_id, uses_left, expires_at: new Date(expires) })
     .execute()
   return { link: `${origin}/#/school/join/${code}`, expires }
 }
@@ -59,21 +57,23 @@ export async function loadInvitation(
   db: Db,
   code: string,
   now: number,
-): Promise<Omit<Invitation, 'studentId'> & { classId: string | null }> {
+): Promise<Omit<Invitation, 'roster'> & { classId: string | null; entryId: string | null }> {
   const invitation = await db
     .selectFrom('invitations')
-    .leftJoin('classes', 'classes.id', 'class_id')
-    .select(['role', 'class_id as classId', 'name as className', 'is_archived'])
+    .leftJoin('classes', 'classes.id', 'invitations.class_id')
+    .leftJoin('roster_entries as entry', 'entry.id', 'entry_id')
+    .select(['role', 'classes.id as classId', 'classes.name as className', 'is_archived'])
+    .select(['entry_id as entryId', 'entry.name as invitee'])
+    .where(sql<boolean>`entry_id is not distinct from entry.id`)
     .where('hash', '=', hashOf(code))
     .where('expires_at', '>', new Date(now))
     .where(sql<boolean>`uses_left is distinct from 0`)
     .executeTakeFirst()
   if (invitation?.is_archived) throw admitsNobody()
-  if (invitation !== undefined)
-    return { role: invitation.role, classId: invitation.classId, className: invitation.className }
+  if (invitation !== undefined) return invitation
   const open = (await openClasses(db)).find(({ id }) => id === code)
   if (open === undefined) throw gone()
-  return { role: 'learner', classId: open.id, className: open.name }
+  return { role: 'learner', classId: open.id, className: open.name, entryId: null, invitee: null }
 }
 
 export const openClasses = (db: Db): Promise<{ id: string; name: string }[]> =>
@@ -87,14 +87,14 @@ export const openClasses = (db: Db): Promise<{ id: string; name: string }[]> =>
 
 /** Throws if `accept` would refuse somebody who has no account yet. */
 export async function assertCanJoin({ db, now }: School, code: string, joiner: Joiner): Promise<void> {
-  const { role, classId } = await loadInvitation(db, code, now())
-  if (role === 'learner') await resolveRosterEntry(db, classId!, joiner)
+  const { role, classId, entryId } = await loadInvitation(db, code, now())
+  if (role === 'learner') await resolveRosterEntry(db, { classId: classId!, entryId }, joiner)
 }
 
 /** Gives a user what an invitation offers. `db` is a transaction. */
 export async function acceptInvitation(school: School, db: Db, code: string, joiner: Joiner): Promise<void> {
   const [user, now] = [joiner.id, school.now()]
-  const { role, classId } = await loadInvitation(db, code, now)
+  const { role, classId, entryId } = await loadInvitation(db, code, now)
   if (role !== 'learner') {
     // Of two requests with one link, the second waits for this row, and then finds it used.
     const used = await db
@@ -108,9 +108,8 @@ export async function acceptInvitation(school: School, db: Db, code: string, joi
   }
   if (role === 'owner' || classId === null)
     return void (await db.updateTable('users').set({ is_owner: true }).where('id', '=', user).execute())
-  const member = db.selectFrom('members').select('role').where('class_id', '=', classId).where('user_id', '=', user)
-  if (role === 'learner' && !(await member.executeTakeFirst())) await claimRosterEntry(db, classId, joiner)
-  if (role !== 'learner') await leaveGroups(school, db, classId, user)
+  if (role === 'learner') await claimRosterEntry(db, { classId, entryId }, joiner)
+  else await leaveGroups(school, db, classId, user)
   await enrol(db, classId, user, role, now)
   await learnersChanged(school, db, classId)
 }

@@ -26,6 +26,7 @@ export async function listClassMembers(db: Db, classId: string, users?: readonly
     .select([
       'users.id',
       'users.name',
+      'is_name_confirmed',
       'deleted_at',
       'role',
       'joined_at',
@@ -43,6 +44,7 @@ export async function listClassMembers(db: Db, classId: string, users?: readonly
       name,
       role,
       accommodation: row.accommodation ?? NO_ACCOMMODATION,
+      isNameConfirmed: row.is_name_confirmed,
       group: row.group_name,
       joined: Date.parse(row.joined_at),
       deleted: row.deleted_at === null ? null : Date.parse(row.deleted_at),

@@ -1,8 +1,9 @@
-import type { Person } from '../../contract/school-teach.ts'
+import { randomUUID } from 'node:crypto'
+import type { Member } from '../../contract/school-teach.ts'
 import { nameKey } from '../../grading/roster/match-names.ts'
 import { idKey, type NewRosterEntry } from './read-roster.ts'
 
-type Placed = NewRosterEntry & { user_id: string | null }
+type Placed = NewRosterEntry & { id: string; user_id: string | null }
 
 /** Pairs those of two lists who have a key that nobody else in their list has. An empty key pairs nobody. */
 function pairs<A, B>(left: readonly A[], right: readonly B[], keyOf: (one: A | B) => string): [A, B][] {
@@ -14,12 +15,21 @@ function pairs<A, B>(left: readonly A[], right: readonly B[], keyOf: (one: A | B
 
 const byName = ({ name }: { name: string }): string => nameKey(name)
 
+export const pairByName = <A extends { name: string }, B extends { name: string }>(
+  left: readonly A[],
+  right: readonly B[],
+) => pairs(left, right, byName)
+
 /**
- * [SC63] Returns a new roster's entries. Whoever was on the old one keeps their account, and a learner without a place
- * gets the one that has their name.
+ * [SC63] Returns a new roster's entries. Whoever was on the old one keeps their account and their personal link. A
+ * learner without a place gets the one that has their name, unless they chose that name themselves.
  */
-export function matchRoster(listed: readonly NewRosterEntry[], old: readonly Placed[], learners: readonly Person[]) {
-  const entries: Placed[] = listed.map((one) => ({ ...one, user_id: null }))
+export function matchRoster(
+  listed: readonly NewRosterEntry[],
+  old: readonly Placed[],
+  learners: readonly Pick<Member, 'id' | 'name' | 'isNameConfirmed'>[],
+) {
+  const entries: Placed[] = listed.map((one) => ({ ...one, id: randomUUID(), user_id: null }))
   const [added, removed] = [new Set(entries), new Set(old)]
   const isOther = (a: NewRosterEntry, b: NewRosterEntry): boolean =>
     a.studentNumber !== '' && b.studentNumber !== '' && idKey(a.studentNumber) !== idKey(b.studentNumber)
@@ -30,15 +40,14 @@ export function matchRoster(listed: readonly NewRosterEntry[], old: readonly Pla
   ])
     for (const [entry, earlier] of pairs([...added], [...removed], keyOf)) {
       if (keyOf === byName && isOther(entry, earlier)) continue
-      entry.user_id = earlier.user_id
+      Object.assign(entry, { id: earlier.id, user_id: earlier.user_id })
       added.delete(entry)
       removed.delete(earlier)
     }
   const taken = new Set(entries.map(({ user_id }) => user_id))
-  const matched = pairs(
+  const matched = pairByName(
     entries.filter(({ user_id }) => user_id === null),
-    learners.filter(({ id }) => !taken.has(id)),
-    byName,
+    learners.filter(({ id, isNameConfirmed }) => isNameConfirmed && !taken.has(id)),
   )
   for (const [entry, { id }] of matched) entry.user_id = id
   const names = (some: Set<Placed>): string[] => [...some].map(({ name }) => name)

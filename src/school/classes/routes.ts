@@ -1,24 +1,17 @@
 import * as z from 'zod/mini'
-import type { Invitation } from '../../contract/school.ts'
+import { mayCreateClasses, type Invitation } from '../../contract/school.ts'
 import { loadAccount } from '../accounts/sessions.ts'
 import { action } from '../actions/action.ts'
 import { recordEvents } from '../grades/events.ts'
 import { nameField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
-import {
-  acceptInvitation,
-  codeField,
-  enrol,
-  loadInvitation,
-  invite,
-  openClasses,
-  studentIdField,
-} from './invitations.ts'
+import { acceptInvitation, codeField, enrol, loadInvitation, invite, openClasses } from './invitations.ts'
 import type { ClassSettings } from '../../contract/school-teach.ts'
 import { ARCHIVE_ROUTE } from './archive.ts'
 import { copyRules } from './copy.ts'
 import { listClassMembers } from './learners.ts'
-import { selectImportedEntries } from './roster.ts'
+import { PERSONAL_LINKS_ROUTE } from './personal-links.ts'
+import { hasImportedRoster, listFreeEntries } from './roster.ts'
 import { describeSettings, toSettingsColumns, loadClassSettings } from './settings.ts'
 
 /** A setting that is left out stays as it is. */
@@ -39,34 +32,39 @@ export const CLASS_ROUTES = [
     access: 'anyone',
     body: z.object({ code: codeField }),
     async handle({ school, body }): Promise<Invitation> {
-      const { role, className, classId } = await loadInvitation(school.db, body.code, school.now())
-      if (role !== 'learner' || classId === null) return { role, className, studentId: null }
-      if ((await loadClassSettings(school.db, classId)).isRosterOnly) return { role, className, studentId: 'required' }
-      const hasRoster = (await selectImportedEntries(school.db, classId).limit(1).execute()).length > 0
-      return { role, className, studentId: hasRoster ? 'optional' : null }
+      const { role, className, classId, invitee } = await loadInvitation(school.db, body.code, school.now())
+      if (role !== 'learner' || invitee !== null || !(await hasImportedRoster(school.db, classId!)))
+        return { role, className, invitee, roster: null }
+      const { isRosterOnly } = await loadClassSettings(school.db, classId!)
+      return { role, className, invitee, roster: isRosterOnly ? 'only' : 'also-others' }
     },
   }),
   route({
     method: 'POST',
     path: '/api/invitations/accept',
     access: 'signed-in',
-    body: z.object({ code: codeField, studentId: studentIdField }),
-    async handle({ school, body: { code, studentId }, caller }) {
-      await school.db.transaction().execute((db) => acceptInvitation(school, db, code, { ...caller, studentId }))
+    body: z.object({ code: codeField }),
+    async handle({ school, body: { code }, caller }) {
+      await school.db.transaction().execute((db) => acceptInvitation(school, db, code, caller))
       return loadAccount(school.db, caller.id)
     },
   }),
   route({
     method: 'POST',
     path: '/api/classes',
-    access: 'owner',
+    access: 'signed-in',
     body: z.object({ name: nameField, holdsCertificate: flag }),
-    handle: ({ school: { db, now }, body: { name, holdsCertificate = false } }) =>
-      db
-        .insertInto('classes')
-        .values({ name, holds_certificate: holdsCertificate, created_at: new Date(now()) })
-        .returning('id')
-        .executeTakeFirstOrThrow(),
+    handle: ({ school, caller, body: { name, holdsCertificate = false } }) =>
+      school.db.transaction().execute(async (db) => {
+        if (!mayCreateClasses(await loadAccount(db, caller.id)))
+          throw new HttpError(403, 'Only the school’s owner and its instructors can create a class.')
+        const added = db
+          .insertInto('classes')
+          .values({ name, holds_certificate: holdsCertificate, created_at: new Date(school.now()) })
+        const { id } = await added.returning('id').executeTakeFirstOrThrow()
+        if (!caller.isOwner) await enrol(db, id, caller.id, 'instructor', school.now())
+        return { id }
+      }),
   }),
   action({
     method: 'PUT',
@@ -83,8 +81,6 @@ export const CLASS_ROUTES = [
     async act({ school, inClass: { id }, caller, body }, db) {
       const present = await loadClassSettings(db, id)
       const settings = { ...present, ...body } as ClassSettings
-      if (body.isRosterOnly && (await selectImportedEntries(db, id).limit(1).execute()).length === 0)
-        throw new HttpError(409, 'This class has no roster yet, so nobody could join. Import one first.')
       await db.updateTable('classes').set(toSettingsColumns(settings)).where('id', '=', id).execute()
       const text = describeSettings(present, settings)
       if (text !== '')
@@ -104,7 +100,7 @@ export const CLASS_ROUTES = [
     }),
     handle: ({ school, inClass: { id: from }, caller, body: { name, days, timeZone } }) =>
       school.db.transaction().execute(async (db) => {
-        const settings = { ...(await loadClassSettings(db, from)), name, isOpen: false, isRosterOnly: false }
+        const settings = { ...(await loadClassSettings(db, from)), name, isOpen: false, isRosterOnly: true }
         const added = db
           .insertInto('classes')
           .values({ ...toSettingsColumns(settings), created_at: new Date(school.now()) })
@@ -119,9 +115,16 @@ export const CLASS_ROUTES = [
     method: 'POST',
     path: '/api/classes/:class/invitations',
     access: 'instructor',
-    body: z.object({ role: z.enum(['learner', 'assistant', 'instructor']) }),
-    handle: ({ school, origin, inClass, body }) => invite(school, origin, inClass.id, body.role),
+    body: z.object({ role: z.enum(['learner', 'assistant', 'instructor']), entry: z.optional(z.string()) }),
+    async handle({ school, origin, inClass, body: { role, entry } }) {
+      if (entry === undefined) return invite(school, origin, inClass.id, role)
+      if (role !== 'learner') throw new HttpError(422, 'Only learners have places on the roster.')
+      if (!(await listFreeEntries(school.db, inClass.id)).some(({ id }) => id === entry))
+        throw new HttpError(409, 'This place is no longer free. Whoever has it can join with the class’s link.')
+      return invite(school, origin, inClass.id, role, entry)
+    },
   }),
+  PERSONAL_LINKS_ROUTE,
   route({
     method: 'DELETE',
     path: '/api/classes/:class/invitations',

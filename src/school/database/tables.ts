@@ -40,6 +40,8 @@ export interface Tables
   users: {
     id: Generated<string>
     name: string
+    /** [SC178] An instructor, a platform or single sign-on has given or confirmed the name. */
+    is_name_confirmed: Generated<boolean>
     is_owner: Generated<boolean>
     created_at: Date
     deleted_at: Date | null
@@ -48,6 +50,7 @@ export interface Tables
     id: Generated<string>
     name: string
     is_open: Generated<boolean>
+    /** It has no effect until a roster is imported. */
     is_roster_only: Generated<boolean>
     hands_in_on_pass: Generated<boolean>
     holds_certificate: Generated<boolean>
@@ -95,6 +98,8 @@ export interface Tables
     hash: string
     class_id: string | null
     role: Role | 'owner'
+    /** [SC177] The place that a personal link gives. No foreign key deletes the link, so an undo can bring both back. */
+    entry_id: string | null
     uses_left: number | null
     expires_at: Date
   }

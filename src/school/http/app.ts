@@ -8,7 +8,7 @@ import { LIMITS } from '../limits.ts'
 import { isProbe } from '../ops/routes.ts'
 import type { School } from '../school.ts'
 import { ARCHIVED, authoriseCaller } from './authorisation.ts'
-import { notFound, HttpError, type Call, type Route } from './route.ts'
+import { notFound, HttpError, MovedError, type Call, type Route } from './route.ts'
 import { createRateLimit } from './rate-limit.ts'
 
 /** `address`: where the request comes from. */
@@ -104,8 +104,8 @@ function tooLarge(limit: number): never {
   throw new HttpError(413, `This is too large: the school accepts up to ${limit / 1024} KiB here.`)
 }
 
-const responseTo = ({ status, message, retryAfter }: HttpError): Response =>
-  Response.json({ message } satisfies ErrorResponseBody, {
-    status,
-    headers: retryAfter === undefined ? {} : { 'retry-after': String(retryAfter) },
-  })
+function responseTo(error: HttpError): Response {
+  const { status, message, retryAfter } = error
+  const body: ErrorResponseBody = { message, ...(error instanceof MovedError && { movedTo: error.movedTo }) }
+  return Response.json(body, { status, headers: retryAfter === undefined ? {} : { 'retry-after': String(retryAfter) } })
+}

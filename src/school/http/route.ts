@@ -67,6 +67,15 @@ export class HttpError extends Error {
 
 export const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
 
+/** [SC180] The caller has been moved from the class that they asked about. */
+export class MovedError extends HttpError {
+  readonly movedTo: string
+  constructor({ id, name }: { id: string; name: string }) {
+    super(404, `Your instructor has moved you to “${name}”, with your work and your grades.`)
+    this.movedTo = id
+  }
+}
+
 /** Returns an id from a path. PostgreSQL would answer anything but a UUID with an error. */
 export function requireUuid(text: string | undefined, what: string): string {
   if (!UUID.test(text ?? '')) throw notFound(what)

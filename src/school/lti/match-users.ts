@@ -30,7 +30,7 @@ export async function resolvePlatformAccount(
     if (name !== known.name) await db.updateTable('users').set({ name }).where('id', '=', known.id).execute()
     return { id: known.id, name, isRenamed: name !== known.name }
   }
-  const added = db.insertInto('users').values({ name, created_at: new Date(now) })
+  const added = db.insertInto('users').values({ name, is_name_confirmed: true, created_at: new Date(now) })
   const { id } = await added.returning('id').executeTakeFirstOrThrow()
   await db.insertInto('lti_identities').values({ user_id: id, realm, subject }).execute()
   return { id, name, isRenamed: false }

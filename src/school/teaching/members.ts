@@ -9,7 +9,7 @@ import { requireUuid, notFound, HttpError, route, type Caller } from '../http/ro
 import { describeFormerLearners } from './former-learners.ts'
 import { requireLearnerParam } from './path-params.ts'
 import { listClassMembers, unenrol } from '../classes/learners.ts'
-import { listUnjoinedEntries } from '../classes/roster.ts'
+import { listNameClaims, listUnjoinedEntries } from '../classes/roster.ts'
 import { loadClassSettings } from '../classes/settings.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
@@ -35,6 +35,7 @@ export const MEMBER_ROUTES = [
         invitations: links.length,
         members: members.map(({ gradesRevision: _grades, runsRevision: _runs, ...member }) => member),
         notJoined: await listUnjoinedEntries(db, id),
+        claims: await listNameClaims(db, id),
         former: await describeFormerLearners(school, id),
       }
     },

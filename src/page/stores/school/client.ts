@@ -6,9 +6,12 @@ import type { Account, ErrorResponseBody, SignInResponse } from '../../../contra
 /** A request that failed, in words for the user. `status` is 0 if the school could not be reached. */
 export class SchoolError extends Error {
   readonly status: number
-  constructor(message: string, status: number) {
+  /** [SC180] The learner has been moved from that class. The tab has followed them, if it could. */
+  readonly isMoved: boolean
+  constructor(message: string, status: number, isMoved = false) {
     super(message)
     this.status = status
+    this.isMoved = isMoved
   }
 }
 
@@ -19,10 +22,15 @@ interface SchoolState {
   isExpired: boolean
   /** The class that a launch or the user has chosen. It may be another account's, so read it with `getCurrentClass`. */
   chosenClass: string | null
+  /** [SC180] Says that the learner has been moved to another class since this tab was opened; '' if not. */
+  moveNotice: string
 }
 
 /** [SC18, SC125] The class in which this tab works. Among several, it never guesses: until one is chosen, there is none. */
-export function getCurrentClass({ account, chosenClass }: SchoolState): Account['classes'][number] | undefined {
+export function getCurrentClass({
+  account,
+  chosenClass,
+}: Omit<SchoolState, 'moveNotice'>): Account['classes'][number] | undefined {
   const all = account?.classes.filter(({ isArchived }) => !isArchived) ?? []
   const attended = all.filter(({ role }) => role === 'learner')
   return all.find(({ id }) => id === chosenClass) ?? [attended, all].find((some) => some.length === 1)?.[0]
@@ -89,6 +97,7 @@ export function createSchoolClient({ fetch, session, tabClass, restartAt }: Scho
     account: own?.account ?? null,
     isExpired: false,
     chosenClass: tabClass?.read() ?? null,
+    moveNotice: '',
   }))
   const isCurrent = (): boolean => own !== null && session.read()?.token === own.token
 
@@ -104,7 +113,30 @@ export function createSchoolClient({ fetch, session, tabClass, restartAt }: Scho
     if (response.ok) return response
     if (response.status === 401 && own !== null) store.setState({ isExpired: true })
     const refused = (await response.json().catch(() => null)) as ErrorResponseBody | null
-    throw new SchoolError(refused?.message ?? `The school responded with ${response.status}.`, response.status)
+    const { message = `The school responded with ${response.status}.`, movedTo } = refused ?? {}
+    if (movedTo !== undefined) await followMove(movedTo, message)
+    throw new SchoolError(message, response.status, movedTo !== undefined)
+  }
+
+  /** [SC180] A tab that works for another class stays there. */
+  async function followMove(to: string, moveNotice: string): Promise<void> {
+    const before = getCurrentClass(store.getState())?.id
+    await refresh()
+    if (before === undefined || store.getState().account!.classes.some(({ id }) => id === before)) return
+    chooseClass(to)
+    store.setState({ moveNotice })
+  }
+
+  async function refresh(): Promise<void> {
+    if (own === null) return
+    const account = await request<Account>('GET', '/api/account')
+    store.setState({ account })
+    if (isCurrent()) session.write({ ...own, account })
+  }
+
+  function chooseClass(id: string): void {
+    tabClass?.write(id)
+    store.setState({ chosenClass: id })
   }
 
   async function request<T>(method: string, path: string, body?: unknown): Promise<T> {
@@ -118,17 +150,9 @@ export function createSchoolClient({ fetch, session, tabClass, restartAt }: Scho
     send,
     request,
     restartAt,
-    async refresh() {
-      if (own === null) return
-      const account = await request<Account>('GET', '/api/account')
-      store.setState({ account })
-      if (isCurrent()) session.write({ ...own, account })
-    },
+    refresh,
     ownSession: () => own && { ...own, account: store.getState().account! },
-    chooseClass(id) {
-      tabClass?.write(id)
-      store.setState({ chosenClass: id })
-    },
+    chooseClass,
     keep: ({ token, account, isShared }) => session.write({ token, account, ...(isShared && { isShared }) }),
     async signOut(then = '/school') {
       // On a shared computer, signing out has to work offline too.

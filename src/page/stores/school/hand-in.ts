@@ -11,6 +11,8 @@ const PAUSES = [1000, 3000]
 const UNCONFIRMED =
   'The school has not confirmed this submission. Check your connection, then hand in again: it will count only once.'
 
+const AGAIN = 'These files were not sent yet. Hand in again to send them to that class.'
+
 const isUnknown = (error: unknown): boolean =>
   !(error instanceof SchoolError) || error.status === 0 || error.status >= 500
 
@@ -43,6 +45,9 @@ export function createHandIn(
         unconfirmed = null
         return
       } catch (error) {
+        // [SC180] The new class may have another deadline or limit, which the learner should see first.
+        if (error instanceof SchoolError && error.isMoved)
+          throw new Error(`${error.message} ${AGAIN}`, { cause: error })
         if (!isUnknown(error)) throw error
         if (pause === null) throw new Error(UNCONFIRMED, { cause: error })
         await new Promise<void>((resolve) => void timers.after(pause, resolve))

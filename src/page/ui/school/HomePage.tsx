@@ -1,5 +1,5 @@
 import { Link, useLocation } from 'wouter'
-import type { Account } from '../../../contract/school.ts'
+import { mayCreateClasses, type Account } from '../../../contract/school.ts'
 import { Fields, Tick } from './account/fields.tsx'
 import { SigningIn } from './account/SigningIn.tsx'
 import { SignOut } from './account/SignOut.tsx'
@@ -40,7 +40,8 @@ function ArchivedClasses({ account }: { account: Account }) {
   )
 }
 
-function Classes({ account: { classes: all, isOwner } }: { account: Account }) {
+function Classes({ account }: { account: Account }) {
+  const { classes: all, isOwner } = account
   const classes = useActiveClasses()
   const school = useSchool()
   const [, goTo] = useLocation()
@@ -55,7 +56,7 @@ function Classes({ account: { classes: all, isOwner } }: { account: Account }) {
       {all.length === 0 && <p>{isOwner ? 'The school has no class yet.' : 'You are not in a class.'}</p>}
       {all.length > 0 && classes.length === 0 && <p>All your classes are archived.</p>}
       <ClassLinks classes={classes} />
-      {isOwner && (
+      {mayCreateClasses(account) && (
         <Form button="Create the class" isPrimary={classes.length === 0} onSubmit={create}>
           <Fields>
             <Field label="Name of a new class" name="name" required />

@@ -5,7 +5,7 @@ import type { Invitation, SignInResponse } from '../../../contract/school.ts'
 import { useLoaded } from '../common/use-loaded.ts'
 import { Button } from '../design/index.ts'
 import styles from './account/account.module.css'
-import { Fields, HintedField, NewPassword, SharedTick, Tick } from './account/fields.tsx'
+import { Fields, NewPassword, SharedTick, Tick } from './account/fields.tsx'
 import { goToProvider } from './account/provider-login.ts'
 import { useProviderName } from './account/ProviderSignIn.tsx'
 import { Field, Form, Problem, SchoolPage, Section } from './parts.tsx'
@@ -22,20 +22,26 @@ const titleOf = ({ role, className }: Invitation): string =>
 const TERMS: Partial<Record<Invitation['role'], string>> = {
   learner: 'Your instructor will see what you hand in, and your results and files when you press Check.',
   assistant:
-    'As an assistant, you will see the class’s work and grades. You can mark work by its rubric and write comments, but not change deadlines or set points by hand.',
+    'As an assistant, you will see the class’s work and grades. You can write comments, and mark work by its rubric, which counts towards its grade. You cannot change deadlines or set points by hand.',
+}
+
+const ROSTERS = {
+  only: 'This class admits only those on its roster. To join it, open the personal link that your instructor has sent you, or ask them for it.',
+  'also-others':
+    'If your instructor has sent you a personal link, open that instead. It gives you your place on the class’s roster.',
 }
 
 /** [SC1] Where an invitation's link leads. */
 export function JoinPage({ code }: { code: string }) {
   const school = useSchool()
-  const account = useAccount()
+  const [account, provider] = [useAccount(), useProviderName()]
   const [, goTo] = useLocation()
   const [codes, setCodes] = useState<readonly string[] | null>(null)
   const { data: invitation, problem } = useLoaded(
     useCallback(() => school.request<Invitation>('POST', '/api/invitations/preview', { code }), [school, code]),
   )
-  const accept = async ({ studentId }: Record<string, string>) => {
-    await school.request('POST', '/api/invitations/accept', { code, studentId })
+  const accept = async () => {
+    await school.request('POST', '/api/invitations/accept', { code })
     await school.refresh()
     const joined = school.store
       .getState()
@@ -60,31 +66,31 @@ export function JoinPage({ code }: { code: string }) {
   return (
     <SchoolPage title={titleOf(invitation)}>
       {invitation.role in TERMS && <p>{TERMS[invitation.role]}</p>}
+      {invitation.invitee !== null && <p>This link is only for {invitation.invitee}, and works once.</p>}
+      {invitation.roster !== null && (
+        <p>
+          {ROSTERS[invitation.roster]}
+          {provider !== undefined && ` If you sign in with ${provider}, you need no personal link.`}
+        </p>
+      )}
       {account === null ? (
         <SignedOut code={code} invitation={invitation} onCreated={setCodes} />
       ) : (
-        <Form button={`Accept as ${account.name}`} isPrimary onSubmit={accept}>
-          {invitation.studentId !== null && (
-            <Fields>
-              <StudentId need={invitation.studentId} />
-            </Fields>
-          )}
-        </Form>
+        <>
+          <Form button={`Accept as ${account.name}`} isPrimary onSubmit={accept} />
+          {invitation.roster !== null && <ViaProvider code={code} isShared={school.isShared} />}
+        </>
       )}
     </SchoolPage>
   )
 }
 
-/** [SC63] */
-const StudentId = ({ need }: { need: NonNullable<Invitation['studentId']> }) => (
-  <HintedField
-    label={`Your student number or email address${need === 'optional' ? ' (optional)' : ''}`}
-    hint="As your college has it. It finds your place on the class’s roster."
-    name="studentId"
-    required={need === 'required'}
-    autoCapitalize="none"
-  />
-)
+/** [SC176] The provider vouches for a student number or an address, which finds a place on the roster. */
+function ViaProvider({ code, isShared, isPrimary = false }: { code: string; isShared: boolean; isPrimary?: boolean }) {
+  const [school, provider] = [useSchool(), useProviderName()]
+  const signIn = () => goToProvider(school, { kind: 'sign-in', path: '/school', isShared, code })
+  return provider !== undefined && <Form button={`Continue with ${provider}`} isPrimary={isPrimary} onSubmit={signIn} />
+}
 
 interface Joining {
   code: string
@@ -130,35 +136,36 @@ function NewAccount({ code, invitation, onCreated }: Joining) {
   return (
     <>
       <SharedTick isShared={isShared} onChange={setShared} />
-      {provider !== undefined && (
-        <Form
-          button={`Continue with ${provider}`}
-          isPrimary
-          onSubmit={() => goToProvider(school, { kind: 'sign-in', path: '/school', isShared, code })}
-        />
-      )}
-      <Section title={provider === undefined ? 'Create an account' : 'Or create an account here'}>
-        <Form button="Create my account" isPrimary={provider === undefined} onSubmit={create}>
-          <Fields>
-            <Field label="Your full name" name="name" required autoComplete="name" />
-            {invitation.studentId !== null && <StudentId need={invitation.studentId} />}
-            <fieldset className={styles.choices}>
-              <legend>How will you sign in?</legend>
-              <Tick
-                {...choice('passkey')}
-                label="With a passkey"
-                hint={
-                  isShared
-                    ? 'Save it on your phone or a security key, not on this computer.'
-                    : 'You unlock it with your fingerprint, your face or your device’s PIN.'
-                }
+      <ViaProvider code={code} isShared={isShared} isPrimary />
+      {invitation.roster !== 'only' && (
+        <Section title={provider === undefined ? 'Create an account' : 'Or create an account here'}>
+          <Form button="Create my account" isPrimary={provider === undefined} onSubmit={create}>
+            <Fields>
+              <Field
+                label="Your full name"
+                name="name"
+                required
+                autoComplete="name"
+                defaultValue={invitation.invitee ?? ''}
               />
-              <Tick {...choice('password')} label="With a password" hint="It works on any computer." />
-            </fieldset>
-            {way === 'password' && <NewPassword />}
-          </Fields>
-        </Form>
-      </Section>
+              <fieldset className={styles.choices}>
+                <legend>How will you sign in?</legend>
+                <Tick
+                  {...choice('passkey')}
+                  label="With a passkey"
+                  hint={
+                    isShared
+                      ? 'Save it on your phone or a security key, not on this computer.'
+                      : 'You unlock it with your fingerprint, your face or your device’s PIN.'
+                  }
+                />
+                <Tick {...choice('password')} label="With a password" hint="It works on any computer." />
+              </fieldset>
+              {way === 'password' && <NewPassword />}
+            </Fields>
+          </Form>
+        </Section>
+      )}
     </>
   )
 }

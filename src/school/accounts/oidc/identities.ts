@@ -1,8 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { acceptInvitation, loadInvitation } from '../../classes/invitations.ts'
-import { idKey } from '../../classes/read-roster.ts'
-import { selectImportedEntries } from '../../classes/roster.ts'
-import { loadClassSettings } from '../../classes/settings.ts'
+import { acceptInvitation } from '../../classes/invitations.ts'
 import type { Db } from '../../database/tables.ts'
 import { HttpError } from '../../http/route.ts'
 import { sanitiseName } from '../../http/fields.ts'
@@ -48,27 +45,12 @@ export async function linkIdentity(db: Db, user_id: string, identity: Identity):
 export async function joinWithIdentity(school: School, db: Db, code: string, identity: Identity): Promise<string> {
   const known = await accountLinkedTo(db, identity)
   const id = known ?? randomUUID()
-  const { role, classId } = await loadInvitation(db, code, school.now())
-  const studentId = role === 'learner' ? await studentIdIn(db, classId!, id, identity) : ''
-  const joiner = { id, name: sanitiseName(identity.name) || sanitiseName(`User ${identity.subject}`), studentId }
+  const joiner = {
+    id,
+    name: sanitiseName(identity.name) || sanitiseName(`User ${identity.subject}`),
+    vouched: identity,
+  }
   await (known === undefined ? createAccount : acceptInvitation)(school, db, code, joiner)
   if (known === undefined) await linkIdentity(db, id, identity)
   return id
-}
-
-/** [SC63] Returns the number or the address under which a class's roster has somebody; '' if they need none. */
-async function studentIdIn(db: Db, classId: string, user: string, identity: Identity): Promise<string> {
-  const entries = await selectImportedEntries(db, classId).select('user_id').execute()
-  const given = (['studentNumber', 'email'] as const).filter((kind) => idKey(identity[kind]) !== '')
-  const found = given.find((kind) => entries.some((entry) => idKey(entry[kind]) === idKey(identity[kind])))
-  if (found !== undefined) return identity[found]
-  const members = db.selectFrom('members').select('role').where('class_id', '=', classId)
-  const isKnown =
-    entries.some(({ user_id }) => user_id === user) || (await members.where('user_id', '=', user).executeTakeFirst())
-  if (isKnown || !(await loadClassSettings(db, classId)).isRosterOnly) return ''
-  const why =
-    given.length === 0
-      ? 'your sign-in gave neither a student number nor a verified email address (the school’s owner can name the college’s domains)'
-      : `it does not have ${given.map((kind) => identity[kind]).join(' or ')}`
-  throw new HttpError(422, `This class is only for those on its roster, and ${why}. Ask your instructor.`)
 }

@@ -53,7 +53,7 @@ export const PASSWORD_ROUTES = [
     body: z.object({ ...joiningFields, ...passwordFields, isShort: isShortField }),
     async handle(call): Promise<SignInResponse> {
       const { school, body } = call
-      const joiner = { id: randomUUID(), name: body.name, studentId: body.studentId }
+      const joiner = { id: randomUUID(), name: body.name }
       await assertCanJoin(school, body.code, joiner)
       const password = await chosenPassword(call, joiner)
       return school.db.transaction().execute(async (db) => {

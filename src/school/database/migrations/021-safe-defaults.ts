@@ -49,4 +49,17 @@ const RESULTS = [
   'update classes set shown_until = coalesce((select max(at) from submissions), created_at)',
 ]
 
-export const SAFE_DEFAULTS = [...ATTEMPTS, ...RESULTS]
+const ROSTERS = [
+  // It now has no effect without a roster. Nothing recorded who had left it off by choice.
+  'alter table classes alter is_roster_only set default true',
+  'update classes set is_roster_only = true',
+  'alter table invitations add entry_id uuid',
+  'alter table users add is_name_confirmed boolean not null default false',
+  // An account that began with a passkey or a password got recovery codes, and one from single sign-on did not.
+  `update users set is_name_confirmed = true
+    where id in (select user_id from lti_identities)
+      or id in (select user_id from oidc_identities except select user_id from recovery_codes)
+      or id in (select user_id from class_events where kind = 'member' and text like 'The name was %')`,
+]
+
+export const SAFE_DEFAULTS = [...ATTEMPTS, ...RESULTS, ...ROSTERS]

@@ -4,12 +4,12 @@ import { signedPoints } from '../../../../lib/signed-points.ts'
 import { Form, Problem } from '../parts.tsx'
 import { MessageField, Questions } from '../Questions.tsx'
 import { useResource } from '../use-resource.ts'
-import { useSchool } from '../use-school.ts'
+import { useIsArchived, useSchool } from '../use-school.ts'
 import styles from './learner.module.css'
 
 /** [SC117] [SC118] What a marker has said about a learner's work, and the learner's questions about the grade. */
 export function Feedback({ classId, lesson }: { classId: string; lesson: string }) {
-  const school = useSchool()
+  const [school, isArchived] = [useSchool(), useIsArchived(classId)]
   const path = `/api/classes/${encodeURIComponent(classId)}`
   const { data, problem, reload } = useResource<OwnFeedback>(`${path}/feedback/${lesson}`)
   if (data === undefined) return <Problem text={problem} />
@@ -19,7 +19,9 @@ export function Feedback({ classId, lesson }: { classId: string; lesson: string 
       {isOutdated && <p>This feedback is about an earlier submission. The one that counts has not been marked yet.</p>}
       {mark && <Mark {...mark} />}
       <Questions questions={questions} />
-      {questions.some(({ answer }) => answer === null) ? (
+      {isArchived ? (
+        <p>This class is archived, so it takes no more questions.</p>
+      ) : questions.some(({ answer }) => answer === null) ? (
         <p role="status">Your question is waiting for an answer.</p>
       ) : (
         <Form

@@ -1,10 +1,12 @@
 import { CalendarClock } from 'lucide-react'
 import { useEffect, useMemo, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
+import { useStore } from 'zustand/react'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { AppStoresProvider, pageTimers, useAppStores, useProgress } from '../../../stores/index.ts'
 import { createStandings } from '../../../stores/school/standings.ts'
 import { SchoolSlotsContext, type SchoolSlots } from '../../common/school-slots.ts'
+import { closableToast } from '../../design/index.ts'
 import { Message } from '../../pages/Message.tsx'
 import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
 import { Agenda, NextStep } from './Agenda.tsx'
@@ -35,6 +37,8 @@ export function InSchool({ children }: { children: ReactNode }) {
   const isList = LIST_OF_LESSONS.test(location)
   const lesson = LESSON.exec(location)?.[1]
   useClassLessons(isList, lesson)
+  const moveNotice = useStore(school.store, (state) => state.moveNotice)
+  useEffect(() => (moveNotice === '' ? undefined : closableToast(moveNotice)), [moveNotice])
   useEffect(() => {
     if (!isList && lesson === undefined) return
     const reload = () => void store.getState().reload()

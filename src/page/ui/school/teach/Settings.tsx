@@ -16,7 +16,7 @@ const SWITCHES = [
   {
     name: 'isRosterOnly',
     label: 'Admit only those on the roster',
-    hint: 'A new learner must give a student number or an email address from it.',
+    hint: 'Once you import one, a new learner needs their personal link, or single sign-on with a number or an address from it.',
   },
   {
     name: 'handsInOnPass',

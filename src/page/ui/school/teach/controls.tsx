@@ -99,10 +99,10 @@ export function Pager({ from, size, shown, total, onChange }: PagerProps) {
 }
 
 /** A link could not send the session's token, so the page fetches the file. */
-export function useDownload(): (path: string, file: string) => Promise<void> {
+export function useDownload(): (path: string, file: string, method?: 'POST') => Promise<void> {
   const school = useSchool()
-  return async (path, file) => {
-    const content = await (await school.send('GET', path)).blob().catch(() => {
+  return async (path, file, method) => {
+    const content = await (await school.send(method ?? 'GET', path)).blob().catch(() => {
       throw new Error('The download broke off, and nothing was saved. Try again.')
     })
     saveAs(file, content, content.type)

@@ -4,11 +4,11 @@ import { plural } from '../../../../../lib/plural.ts'
 import { Form } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { Confirm } from '../Confirm.tsx'
-import { Card } from '../controls.tsx'
+import { Card, DownloadButton, useDownload } from '../controls.tsx'
 import styles from '../teach.module.css'
 import { dayText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import type { RosterProps } from './roster.ts'
+import { countRosterPlaces, type RosterProps } from './roster.ts'
 
 const WHO: Record<Role, string> = {
   learner: 'Anybody with this link can join as a learner',
@@ -31,11 +31,25 @@ export function Invitations({ roster, onChange }: RosterProps) {
     onChange()
   }
   const who = (role: Role) =>
-    role === 'learner' && roster.isRosterOnly ? 'Anybody on the roster can join with this link' : WHO[role]
+    role === 'learner' && roster.isRosterOnly && countRosterPlaces(roster) > 0
+      ? 'Those on the roster who use single sign-on can join with this link'
+      : WHO[role]
+  const download = useDownload()
+  const hasFreePlaces = roster.notJoined.length + roster.claims.length > 0
   return (
     <Card title="Invitations">
+      {hasFreePlaces && (
+        <>
+          <p>Send everybody on the roster their own link, for example with a mail merge. Each link works once.</p>
+          <div>
+            <DownloadButton onPress={() => download(`${path}.csv`, 'personal-links.csv', 'POST').then(onChange)}>
+              Download personal links
+            </DownloadButton>
+          </div>
+        </>
+      )}
       <div className={styles.row}>
-        <Form button="Invite learners" isPrimary onSubmit={invite('learner')} />
+        <Form button="Invite learners" isPrimary={!hasFreePlaces} onSubmit={invite('learner')} />
         <Form button="Invite an assistant" onSubmit={invite('assistant')} />
         <Form button="Invite an instructor" onSubmit={invite('instructor')} />
       </div>
@@ -58,7 +72,7 @@ export function Invitations({ roster, onChange }: RosterProps) {
             button="Withdraw them"
             onConfirm={withdraw}
           >
-            Nobody else can join with them. Those who have joined stay in the class.
+            Nobody else can join with them, and that includes personal links. Those who have joined stay in the class.
           </Confirm>
         </div>
       )}

@@ -5,7 +5,7 @@ import { Badge } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { useAccount, useSchool } from '../../use-school.ts'
 import { Confirm } from '../Confirm.tsx'
-import { Select } from '../controls.tsx'
+import { Select, Tick } from '../controls.tsx'
 import common from '../teach.module.css'
 import { dayText } from '../times.ts'
 import { useClass } from '../use-class.ts'
@@ -79,10 +79,16 @@ export function MemberRow(props: MemberProps) {
 function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps & { path: string }) {
   const school = useSchool()
   const [isLearner, place] = [member.role === 'learner', member.entry?.id ?? '']
-  const save = async ({ name = member.name, entry = place, role = member.role }: Record<string, string>) => {
+  const save = async ({
+    name = member.name,
+    entry = place,
+    role = member.role,
+    confirmsName,
+  }: Record<string, string>) => {
     try {
       // In this order, because only a learner's name can be corrected.
-      if (name !== member.name || entry !== place) await school.request('PUT', path, { name, entry: entry || null })
+      if (name !== member.name || entry !== place || confirmsName)
+        await school.request('PUT', path, { name, entry: entry || null, confirmsName: Boolean(confirmsName) })
       if (role !== member.role) await school.request('PUT', `${path}/role`, { role })
     } finally {
       onChange()
@@ -91,6 +97,13 @@ function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps &
   const fields = (
     <div className={common.fields}>
       {isLearner && <Field label="Name" name="name" required defaultValue={member.name} />}
+      {isLearner && !member.isNameConfirmed && member.entry === null && (
+        <Tick
+          name="confirmsName"
+          label="This is their real name"
+          hint="They chose it, so grading.yaml ignores it until you confirm it."
+        />
+      )}
       {isLearner && hasRoster && <PlaceField roster={roster} member={member} />}
       {member.deleted === null && (
         <Select label="Role" name="role" defaultValue={member.role}>
@@ -118,11 +131,14 @@ function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps &
   )
 }
 
-function PlaceField({ roster: { members, notJoined, former }, member }: Pick<MemberProps, 'roster' | 'member'>) {
+function PlaceField({
+  roster: { members, notJoined, claims, former },
+  member,
+}: Pick<MemberProps, 'roster' | 'member'>) {
   const taken = [...members, ...former].flatMap(({ id, entry }) => (entry && id !== member.id ? [entry] : []))
   const groups = {
     Theirs: member.entry ? [member.entry] : [],
-    Free: notJoined,
+    Free: [...claims.map(({ entry }) => entry), ...notJoined],
     'Taken by somebody else, who would lose it': taken,
   }
   return (

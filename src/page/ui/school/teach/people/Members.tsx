@@ -6,7 +6,6 @@ import {
   type Roster,
   type RosterEntry,
 } from '../../../../../contract/school-teach.ts'
-import { Badge } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { Card, Pager, Select } from '../controls.tsx'
 import common from '../teach.module.css'
@@ -15,6 +14,7 @@ import { useView, type View } from '../view.ts'
 import { FormerRow } from './FormerRow.tsx'
 import { MemberRow } from './MemberRow.tsx'
 import { formatRosterIds, countRosterPlaces, type RosterProps } from './roster.ts'
+import { UnjoinedRow } from './UnjoinedRow.tsx'
 
 const TITLES: Record<View['people'], string> = {
   everybody: 'Everybody',
@@ -94,12 +94,7 @@ export function Members({ roster, onChange }: RosterProps) {
           ) : 'grades' in person ? (
             <FormerRow key={person.id} learner={person} onChange={onChange} />
           ) : (
-            <li key={person.id}>
-              <div>
-                <b>{person.name}</b> <Badge meaning="degraded">Not joined</Badge>
-                <p className={common.soft}>{formatRosterIds(person)}</p>
-              </div>
-            </li>
+            <UnjoinedRow key={person.id} entry={person} />
           ),
         )}
       </ul>

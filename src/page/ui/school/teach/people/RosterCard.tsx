@@ -12,6 +12,7 @@ import { Card, Select, Topic, Warning } from '../controls.tsx'
 import { Figures } from '../Figures.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
+import { NameClaims } from './NameClaims.tsx'
 import styles from './people.module.css'
 import { countRosterPlaces, type RosterProps } from './roster.ts'
 
@@ -54,6 +55,7 @@ export function RosterCard({ roster, onChange }: RosterProps) {
           <div style={{ width: `${(joined / places) * 100}%` }} />
         </div>
       )}
+      {canEdit && roster.claims.length > 0 && <NameClaims roster={roster} onChange={onChange} />}
       {canEdit && (
         <>
           <p className={common.soft}>
@@ -81,6 +83,9 @@ export function RosterCard({ roster, onChange }: RosterProps) {
         <Dialog title={`Import ${read.file.name}?`} size="md" isOpen onClose={() => setRead(null)}>
           <div className={common.stack}>
             <Preview {...read.preview} onChoose={(columns) => run(() => preview({ ...read.file, read: columns }))} />
+            {roster.isRosterOnly && (
+              <p>Only those on the roster can join. After the import, send them their personal links.</p>
+            )}
             <Problem text={problem} />
             <Form
               button="Import the roster"
@@ -99,7 +104,7 @@ export function RosterCard({ roster, onChange }: RosterProps) {
 }
 
 function Preview({ onChoose, ...preview }: RosterImport & { onChoose(columns: Columns): void }) {
-  const { columns, headings, read, people, added, removed, matched, notes, closesClass } = preview
+  const { columns, headings, read, people, added, removed, matched, notes } = preview
   const source = (heading: string) => (heading === '' ? 'no column' : `“${heading}”`)
   return (
     <>
@@ -108,7 +113,6 @@ function Preview({ onChoose, ...preview }: RosterImport & { onChoose(columns: Co
         Names are read from {source(columns.name)}, student numbers from {source(columns.studentNumber)}, and email
         addresses from {source(columns.email)}.
         {matched > 0 && ` ${plural(matched, 'learner')} in the class will get the place that has their name.`}
-        {closesClass && ' From now on, only those on the roster can join. You can change that under Settings.'}
       </p>
       <div className={common.row}>
         {(['studentNumber', 'email'] as const).map((kind) => (

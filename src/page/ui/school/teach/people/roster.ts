@@ -6,7 +6,9 @@ export interface RosterProps {
   onChange(): void
 }
 
-export const countRosterPlaces = ({ members, notJoined, former }: Roster): number =>
-  notJoined.length + [...members, ...former].filter(({ entry }) => entry !== null && !entry.isFromPlatform).length
+export const countRosterPlaces = ({ members, notJoined, claims, former }: Roster): number =>
+  notJoined.length +
+  claims.length +
+  [...members, ...former].filter(({ entry }) => entry !== null && !entry.isFromPlatform).length
 
 export const formatRosterIds = ({ studentNumber, email }: RosterEntry): string => joinWithDots(studentNumber, email)
