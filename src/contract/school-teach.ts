@@ -207,6 +207,7 @@ export interface Attention {
     | 'not-on-roster'
     | 'deleted'
     | 'certificate'
+    | 'unearned-badges'
   text: string
   /** What to do, if that depends on more than the kind. */
   advice?: string
@@ -366,6 +367,12 @@ export interface IssuedBadge {
   revoked: string | null
   /** An instructor has allowed a new badge in place of this revoked one. */
   isReplaceable: boolean
+}
+
+/** A badge as the staff see it. */
+export interface ClassBadge extends IssuedBadge {
+  /** [SC171] Why its holder's grades no longer support it; '' if they do, or if it is not valid. */
+  problem: string
 }
 
 /** A part, the course or an exam, and how near a learner is to its badge. */

@@ -1,5 +1,7 @@
 import { selectRequiredLessons } from '../../contract/course-editions.ts'
 import { toDefenceId } from '../../contract/school-defences.ts'
+import { DOUBTS } from '../../contract/school-doubts.ts'
+import type { LessonStanding } from '../../contract/school.ts'
 import { readSelfReport } from '../../contract/self-report.ts'
 import { listAchievements, getCourseTitle, isWithin, type Achievement } from '../../grading/certify/achievements.ts'
 import type { Learner } from '../../grading/certify/awards.ts'
@@ -66,6 +68,13 @@ export async function loadCallerResults({ school, inClass, caller }: Call<'membe
   return { learner: caller.id, rows }
 }
 
+/** [SC171] Why no badge can rest on a grade yet; '' if one can. */
+function explainWait(standing: LessonStanding, now: number): string {
+  if (isHeld(standing, now)) return 'its results have not been released yet'
+  if (standing.doubt !== '') return `it has no grade yet, because ${DOUBTS[standing.doubt].why}`
+  return standing.points === null && standing.waiting > 0 ? 'it is waiting for the grader' : ''
+}
+
 /**
  * [SC27] Returns a function that says why an achievement is not awarded yet, whatever the grades. The course has to be
  * complete for the certificate that covers all of it, and no lesson counts before it opens.
@@ -80,11 +89,11 @@ export async function loadAwardHolds({ school, inClass, caller }: Call<'member'>
       if ((own?.opens ?? 0) > school.now()) return [{ title, reason: 'it has not opened yet' }]
       // [DF29] The badge will name the result of a defence that they have sat.
       const defence = standings.get(toDefenceId(id))
-      return [own, defence?.attempts ? defence : undefined].flatMap((one) =>
-        one && isHeld(one, school.now())
-          ? [{ title: one === own ? title : one.title, reason: 'its results have not been released yet' }]
-          : [],
-      )
+      const hasSat = defence && (defence.attempts > 0 || defence.waiting > 0 || defence.doubt !== '')
+      return [own, hasSat ? defence : undefined].flatMap((one) => {
+        const reason = one ? explainWait(one, school.now()) : ''
+        return reason === '' ? [] : [{ title: one === own ? title : one!.title, reason }]
+      })
     }),
     ...(holdsCertificate && !isExam && (lessons.length === most || isCorePath)
       ? [{ title: name, reason: 'your instructor releases this certificate when the course is complete' }]

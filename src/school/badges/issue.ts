@@ -24,10 +24,10 @@ export async function issueBadge(call: Call<'member'>, wanted: string): Promise<
   // An instructor could arrange their own grades.
   if (inClass.role !== 'learner') throw new HttpError(409, 'Only the learners of a class get its certificates.')
   const results = await loadCallerResults(call)
-  const [missing] = listMissingLessons(results, achievement, TERMS.pass, [])
-  if (missing) throw new HttpError(409, `First pass “${missing.title}”: ${missing.reason}.`)
   const [hold] = (await loadAwardHolds(call, all))(achievement)
   if (hold) throw new HttpError(409, `Wait for “${hold.title}”: ${hold.reason}.`)
+  const [missing] = listMissingLessons(results, achievement, TERMS.pass, [])
+  if (missing) throw new HttpError(409, `First pass “${missing.title}”: ${missing.reason}.`)
   const earned = buildAwardDetails(results, achievement, TERMS)
   const conditions = `${earned.conditions} The issuer did not check the holder's identity.`
   const [{ sign }, profile] = [await getOrCreateSigningKey(call), buildIssuerProfile(origin)]
@@ -51,7 +51,8 @@ export async function issueBadge(call: Call<'member'>, wanted: string): Promise<
       buildCredential({ ...earned, conditions, id: `urn:uuid:${id}`, learner, date, index }, profile),
     )
     const path = await publishedPath(await computeCertificateNumber(token))
-    const about = { achievement: wanted, title: achievement.name, issued_at: date }
+    const lessons = JSON.stringify(achievement.lessons.map((lesson) => lesson.id))
+    const about = { achievement: wanted, title: achievement.name, lessons, issued_at: date }
     await db
       .insertInto('badges')
       .values({ id, class_id: inClass.id, user_id: caller.id, ...about, token, path })

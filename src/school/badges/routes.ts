@@ -1,12 +1,14 @@
 import * as z from 'zod/mini'
-import type { Offer } from '../../contract/school-teach.ts'
+import type { ClassBadge, Offer } from '../../contract/school-teach.ts'
 import { listMissingLessons } from '../../grading/certify/awards.ts'
 import { shortId } from '../../grading/certify/register.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import { requireUuid, notFound, route, type Call } from '../http/route.ts'
 import { listSchoolAchievements, conflictingBadge, loadAwardHolds, loadCallerResults, TERMS } from './eligibility.ts'
 import { issueBadge } from './issue.ts'
 import { PUBLIC_BADGE_ROUTES } from './public-routes.ts'
 import { listIssuedBadges } from './register.ts'
+import { findUnearnedBadges } from './unearned.ts'
 import type { Achievement } from '../../grading/certify/achievements.ts'
 
 const MAX_REASON_LENGTH = 200
@@ -88,7 +90,14 @@ export const BADGE_ROUTES = [
     method: 'GET',
     path: '/api/classes/:class/badges',
     access: 'staff',
-    handle: ({ school, origin, inClass }) => listIssuedBadges(school.db, origin, { class_id: inClass.id }),
+    async handle({ school, origin, inClass: { id } }): Promise<ClassBadge[]> {
+      const grades = await computeClassGrades(school.db, id, school.syllabus.values())
+      const unearned = await findUnearnedBadges(school, id, grades)
+      const issued = await listIssuedBadges(school.db, origin, { class_id: id })
+      return issued
+        .map((badge) => ({ ...badge, problem: unearned.get(badge.id) ?? '' }))
+        .toSorted((a, b) => Number(unearned.has(b.id)) - Number(unearned.has(a.id)))
+    },
   }),
   route({
     method: 'POST',

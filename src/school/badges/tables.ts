@@ -14,6 +14,8 @@ export interface BadgeTables {
     /** The last step of the achievement's id. */
     achievement: string
     title: string
+    /** The ids that its lessons had when it was issued. For a badge of release 1.1, all that its holder had done. */
+    lessons: Json<string[]>
     issued_at: Date
     /** Both are null once the holder has withdrawn it. `path`: where the verifier's page looks for it. */
     token: string | null

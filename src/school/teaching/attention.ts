@@ -2,6 +2,7 @@ import { selectRequiredLessons } from '../../contract/course-editions.ts'
 import { DOUBTS, type Doubt } from '../../contract/school-doubts.ts'
 import type { Attention, LessonSummary, Person } from '../../contract/school-teach.ts'
 import { plural } from '../../lib/plural.ts'
+import { unearnedBadges } from '../badges/unearned.ts'
 import { listFormerLearners } from '../classes/former-learners.ts'
 import { toPerson } from '../classes/learners.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
@@ -64,6 +65,7 @@ export async function listAttentionItems(
           ],
     ),
     ...(await listOpenQuestions(school.db, classId, grades, MAX_NAMES_LISTED)),
+    ...(await unearnedBadges(school, classId, grades)),
     ...copied,
     ...news,
     ...tallies.flatMap((tally) => ofLesson(tally, regrading.includes(tally.summary.lesson), school.now())),

@@ -1,4 +1,4 @@
-import type { IssuedBadge } from '../../../../contract/school-teach.ts'
+import type { ClassBadge, IssuedBadge } from '../../../../contract/school-teach.ts'
 import { Field, Problem, Section } from '../parts.tsx'
 import { useResource } from '../use-resource.ts'
 import { useSchool } from '../use-school.ts'
@@ -17,7 +17,7 @@ export function ClassBadges() {
   const school = useSchool()
   const { path: ofClass, isInstructor } = useClass()
   const path = `${ofClass}/badges`
-  const { data: badges, problem, reload } = useResource<IssuedBadge[]>(path)
+  const { data: badges, problem, reload } = useResource<ClassBadge[]>(path)
   return (
     <Section title="Signed certificates">
       <Problem text={problem} />
@@ -32,6 +32,7 @@ export function ClassBadges() {
               <p className={styles.soft}>
                 {dayText(badge.issued)} · {stateOf(badge)}
               </p>
+              <Problem text={badge.problem && `${badge.problem} Revoke the certificate, or restore the points.`} />
             </div>
             {badge.links !== null && <a href={badge.links.verify}>Verify</a>}
             {isInstructor && badge.revoked === null && (

@@ -22,6 +22,7 @@ const MEANINGS: Partial<Record<Attention['kind'], Meaning>> = {
   'faulty-checks': 'failed',
   doubt: 'failed',
   scores: 'failed',
+  'unearned-badges': 'failed',
   certificate: 'healthy',
 }
 
@@ -125,6 +126,8 @@ function useActionFor(
       return [canEdit ? 'Release them…' : 'Open the scheme', () => show('scheme')]
     case 'copied-rules':
       return ['Check the dates', () => show('dates')]
+    case 'unearned-badges':
+      return ['See which', () => show('certificates')]
     case 'scores':
       return ['See why', () => show('platform')]
     case 'not-on-roster':
