@@ -1,6 +1,6 @@
 import type { LessonFolder } from './lesson-folder.ts'
 import type { Lesson, LessonCard } from './lesson.ts'
-import type { Person } from './school-teach.ts'
+import type { Effect } from './school-actions.ts'
 
 /** What a school tells its page about the lessons of one class. Editions count from 1, and 0 is the course's own. */
 
@@ -84,17 +84,11 @@ export interface EditionFolder {
 }
 
 /** [SC102] What it does to a class if an edition becomes the current one. */
-export interface LessonChange {
-  title: string
-  sentences: string[]
-  /** The grades that change at once, such as "from 7 of 10 to 14 of 20". */
-  grades: { learner: Person; change: string }[]
-  /** How many grades would then come from other checks, until a regrade. */
-  outdated: number
-}
-
-export interface Publication {
+export interface Publication extends Effect {
   edition: number
+  /** How the lesson changes. */
+  sentences: string[]
+  /** How many grades then come from other checks, until a regrade. */
   outdated: number
 }
 

@@ -1,9 +1,7 @@
-import type { CountsFor } from './school-lessons.ts'
-import type { LessonScheme, Total } from './scheme.ts'
-import type { Person } from './school-teach.ts'
+import type { LessonScheme } from './scheme.ts'
 import type { LessonStanding } from './school.ts'
 
-/** A class's grading scheme, and what a change would do to its grades. */
+/** A class's grading scheme. */
 
 export interface ClassScheme {
   dropLowest: number
@@ -21,23 +19,6 @@ export interface ClassScheme {
 export interface SchemeChange {
   dropLowest?: number
   lessons?: Record<string, Partial<LessonScheme>>
-}
-
-/** [SC114] What an action would do to a class's totals: to how many, and the largest changes. */
-export interface ClassEffect {
-  changed: number
-  /** For a change to one lesson: how many of its grades change, whether or not they are in a total yet. */
-  changedGrades?: number
-  totals: { learner: Person & { studentNumber: string }; before: Total; after: Total }[]
-}
-
-export type WithdrawalEffects = Record<CountsFor, ClassEffect>
-
-/** [SC114] What an action would do to one learner: to their total, and in each lesson whose grade or rules change. */
-export interface LearnerEffect {
-  before: Total
-  after: Total
-  lessons: { before: LessonStanding; after: LessonStanding }[]
 }
 
 export const MAX_GROUP_SIZE = 12

@@ -1,7 +1,7 @@
 import type { FileEdits } from './files.ts'
 import type { CheckResult } from './grade.ts'
 import type { ExplainedTotal, Total } from './scheme.ts'
-import type { ActionInHistory } from './school-actions.ts'
+import type { ActionInHistory, Effect } from './school-actions.ts'
 import type { GradeQuestion, LessonStanding, Role } from './school.ts'
 
 /** What a school tells a class's instructors, and what it says about certificates. Times are in ms since 1970. */
@@ -87,7 +87,7 @@ export interface Roster extends ClassSettings {
 }
 
 /** What a file does, or would do, to a class's roster. */
-export interface RosterImport {
+export interface RosterImport extends Effect {
   /** The headings from which each value is read. */
   columns: Record<'name' | 'studentNumber' | 'email', string>
   /** All the file's headings, and the columns among them that were read, counted from 0. */
@@ -99,7 +99,6 @@ export interface RosterImport {
   removed: string[]
   /** How many members are given a place because their name is on the roster once. */
   matched: number
-  notes: string[]
 }
 
 export type FailedCheck = Pick<CheckResult, 'id' | 'title' | 'message' | 'hint'>
@@ -320,9 +319,9 @@ export interface Regrade {
   /** Of those that are done, how many keep their result because no new one could be had, and why the first does. */
   kept: number
   problem: string
-  pointsMax: number
-  /** Empty until all are done. */
-  changes: { learner: Person & { studentNumber: string }; before: number | null; after: number | null }[]
+}
+
+export interface RegradeEffect extends Effect {
   /** Those whose points by hand are lower than what their work would earn. Applying the regrade can remove these. */
   overtaken: { learner: Person & { studentNumber: string }; byHand: number; earned: number }[]
 }

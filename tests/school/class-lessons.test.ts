@@ -10,7 +10,6 @@ import type {
   ClassLessons,
   Edition,
   EditionFolder,
-  LessonChange,
   Publication,
   ShownLesson,
   Upload,
@@ -135,7 +134,7 @@ describe('a lesson that an instructor adds', () => {
     expect(await cardsIn(own)).toBeNull()
 
     const place = { part: test.school.course.lessons.get(LESSON)!.lesson.part.id, after: null }
-    expect(await publish(own, done, { note: 'For week 1', place })).toEqual({ edition: 1, outdated: 0 })
+    expect(await publish(own, done, { note: 'For week 1', place })).toMatchObject({ edition: 1, outdated: 0 })
     expect(await cardsIn(own)).toMatchObject([
       { id: HELLO, order: 1, edition: 1, card: { title: 'Hello', points: 2, isOptional: true, isOfClass: true } },
       { id: LESSON, order: 2, edition: 0 },
@@ -181,12 +180,15 @@ describe('a lesson that an instructor adds', () => {
     const correction = await proved(theirs, { ...folder, withheld: { 'checks/test_more.py': milder } }, 1)
     const rival = await takenAsProved(own, helloFolder(), 1)
 
-    const change = await test.json<LessonChange>(colleague, 'GET', `${own.path}/uploads/${correction.id}/change`)
-    expect(change).toMatchObject({ grades: [{ change: 'from 2 of 5 to 4 of 10' }], outdated: 1 })
+    const change = await publish(theirs, correction, { isPreview: true })
+    expect(change).toMatchObject({
+      learners: [{ lessons: [{ before: { points: 2, pointsMax: 5 }, after: { points: 4, pointsMax: 10 } }] }],
+      outdated: 1,
+    })
     expect(change.sentences).toContain('Results stay as they are until an instructor regrades it (1 submission).')
     expect(await standingIn(own)).toMatchObject({ points: 2, pointsMax: 5 })
     test.time += 60_000
-    expect(await publish(theirs, correction)).toEqual({ edition: 2, outdated: 1 })
+    expect(await publish(theirs, correction)).toEqual({ ...change, edition: 2, action: expect.any(String) })
     expect(await standingIn(own)).toMatchObject({ points: 4, pointsMax: 10, isOutdated: true })
 
     const stale = /^409 .*Second instructor changed “Hello” on 1 Jan 2027, 00:01 UTC/
@@ -208,15 +210,15 @@ describe('a lesson that an instructor adds', () => {
       { edition: 2, by: 'Second instructor' },
       { edition: 1, by: 'instructor', note: 'For week 1' },
     ])
-    const change = await test.json<LessonChange>(own.instructor, 'GET', `${address}/editions/1/change`)
-    expect(change).toMatchObject({ grades: [{ change: 'from 10 of 10 to 5 of 5' }], outdated: 1 })
-    const goBack = (edition: number, basedOn: number) =>
-      test.json(own.instructor, 'PUT', `${address}/edition`, { edition, basedOn })
+    const goBack = (edition: number, basedOn: number, isPreview = false) =>
+      test.json(own.instructor, 'PUT', `${address}/edition`, { edition, basedOn, isPreview })
+    const lessons = [{ before: { points: 10, pointsMax: 10 }, after: { points: 5, pointsMax: 5 } }]
+    expect(await goBack(1, 2, true)).toMatchObject({ learners: [{ lessons }], outdated: 1 })
     await expect(goBack(1, 1)).rejects.toThrow(/^409/)
     await expect(goBack(0, 2)).rejects.toThrow(/^404/)
     await test.json(own.instructor, 'PUT', `${own.path}/regrades/${HELLO}`)
     test.time += 60_000
-    expect(await goBack(1, 2)).toEqual({ edition: 1, outdated: 1 })
+    expect(await goBack(1, 2)).toMatchObject({ edition: 1, outdated: 1 })
     expect(await test.json(own.instructor, 'GET', `${own.path}/regrades/${HELLO}`)).toBeNull()
     expect(await standingIn(own)).toMatchObject({ points: 5, pointsMax: 5 })
     expect((await historyOf(own)).map((text) => text.split('.')[0]).sort()).toEqual([
@@ -306,7 +308,7 @@ describe('a lesson that an instructor adds', () => {
       await cloneDatabase(path.join(test.school.course.folder, 'restored'), 'empty'),
       1,
     )
-    for (const address of ['', `/${HELLO}`, `/${HELLO}/folder`, `/${HELLO}/editions/2/change`]) {
+    for (const address of ['', `/${HELLO}`, `/${HELLO}/folder`, `/${HELLO}/editions`]) {
       const request = [own.instructor, 'GET', `${own.path}/lessons${address}`] as const
       expect(await restored!.json(...request)).toEqual(await test.json(...request))
     }
@@ -355,9 +357,9 @@ it('[SC105] a lesson of the course is corrected for one class, and a typo change
   }
   const correction = await proved(own, { ...folder, files }, edition)
   expect([correction.state, problemsOf(correction)]).toEqual(['proved', ''])
-  expect(await test.json(own.instructor, 'GET', `${own.path}/uploads/${correction.id}/change`)).toMatchObject({
+  expect(await publish(own, correction, { isPreview: true })).toMatchObject({
     sentences: ['Its checks, its points and learners’ work stay as they are.'],
-    grades: [],
+    learners: [],
     outdated: 0,
   })
   await publish(own, correction)

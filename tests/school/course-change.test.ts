@@ -87,7 +87,9 @@ No grade changes.`)
     const { id } = await preview()
     expect((await test.send(instructor, 'POST', `${address}/application`, { id })).status).toBe(409)
     await whileGrading(async () => (await preview()).done === 1)
-    expect((await preview()).changes).toMatchObject([{ before: null, after: 14 }])
+    expect(await test.json(instructor, 'POST', `${address}/application`, { id, isPreview: true })).toMatchObject({
+      learners: [{ lessons: [{ before: null, after: { points: 14 } }] }],
+    })
     expect((await standing()).points).toBeNull()
     await test.json(instructor, 'POST', `${address}/application`, { id, reason: 'The check was wrong.' })
     expect(await standing()).toEqual({

@@ -7,12 +7,12 @@ import { MINUTE as LAB_MINUTE } from '../../src/course/sitting/plan.ts'
 import { Grader, type GradedCheck } from '../../src/grading/grader.ts'
 import { signIn } from '../../src/school/accounts/sessions.ts'
 import { moveRecords } from '../../src/school/course/rename.ts'
+import { tryOut } from '../../src/school/database/try-out.ts'
 import { recordDraw } from '../../src/school/defences/draw.ts'
 import { settleDefences } from '../../src/school/defences/end.ts'
 import { runDefenceJob } from '../../src/school/defences/job.ts'
 import { loadPractice } from '../../src/school/defences/practice.ts'
 import { refreshAllDraws } from '../../src/school/defences/refresh-draws.ts'
-import { tryOut } from '../../src/school/grades/effects.ts'
 import { createApp } from '../../src/school/http/app.ts'
 import { DAY, MINUTE } from '../../src/school/limits.ts'
 import { ROUTES } from '../../src/school/routes.ts'
@@ -269,7 +269,7 @@ for (const database of ['embedded', 'server'] as const)
         await mark(who)
         expect(await result()).toMatchObject({ score: 1, size: 3, answers: [{ answer: APPROVE }] })
 
-        expect(await reopen()).toBe('204 ')
+        expect(await reopen()).toMatch(/^200/)
         expect(await standing(who)).toMatchObject({ isReopened: true })
         test.time += DAY
         expect(await standing(who)).not.toHaveProperty('isReopened')

@@ -246,7 +246,9 @@ it('[SC75] a regrade marks by today’s rules where the files are the same, and 
   const preview = () => test.json<Regrade>(inClass.instructor, 'GET', address)
   const { id } = await preview()
   for (const sat of [other, same]) await grade(sat, id)
-  expect(await preview()).toMatchObject({ kept: 0, changes: [{ learner: { id: same.who.id }, before: 12, after: 14 }] })
-  await test.json(inClass.instructor, 'POST', `${address}/application`, { id })
+  expect(await preview()).toMatchObject({ kept: 0 })
+  expect(await test.json(inClass.instructor, 'POST', `${address}/application`, { id })).toMatchObject({
+    learners: [{ learner: { id: same.who.id }, lessons: [{ before: { points: 12 }, after: { points: 14 } }] }],
+  })
   expect(await other.standing()).toMatchObject({ points: 12, isOutdated: false })
 })

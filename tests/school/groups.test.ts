@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
+import type { Effect } from '../../src/contract/school-actions.ts'
 import type { MarkingList, OwnFeedback } from '../../src/contract/school-marking.ts'
 import type { ClassGroups } from '../../src/contract/school-scheme.ts'
-import type { MoveEffect } from '../../src/contract/school-sections.ts'
 import { enrol } from '../../src/school/classes/invitations.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
 import { DAY } from '../../src/school/limits.ts'
@@ -283,7 +283,7 @@ describe.for(['embedded', 'server'] as const)('on the %s database', (database) =
     await made.group({ Red: [one, two] })
     await made.handIn(two, 2)
     await made.mark(two, { text: 'SECRET' })
-    const move = (more = {}) => made.set<MoveEffect>(`members/${one.id}/class`, { to: other.id, ...more })
+    const move = (more = {}) => made.set<Effect>(`members/${one.id}/class`, { to: other.id, ...more })
     await release(other, 'at-once')
     expect((await move({ isPreview: true })).notes).toContainEqual(expect.stringContaining('is held back here'))
     await release(other, 'on-request')

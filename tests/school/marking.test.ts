@@ -45,7 +45,7 @@ it('[SC117] an assistant marks, the learner reads it, and a changed item changes
   const comments = [{ path: 'orders/notes.txt', line: 1, text: 'What is this for?' }]
   const assistant = await test.addPerson('assistant', id)
   expect((await mark(assistant, learner, work, { comments: [{ ...comments[0], line: 2 }] })).status).toBe(422)
-  expect((await mark(assistant, learner, work, { comments })).status).toBe(204)
+  expect((await mark(assistant, learner, work, { comments })).status).toBe(200)
   expect(await standingOf(learner)).toMatchObject({ points: 4, marks: { points: 3, pointsMax: 5 } })
   expect(await cell()).not.toHaveProperty('isUnmarked')
   expect((await test.json<OwnFeedback>(learner, 'GET', `${path}/feedback/${LESSON}`)).mark).toMatchObject({
@@ -56,7 +56,7 @@ it('[SC117] an assistant marks, the learner reads it, and a changed item changes
   expect(remarks).toEqual(['What is this for?'])
   const change = { rubric: rubricWith(-0.5), follows: revision }
   expect(await test.json(instructor, 'PUT', `${path}/rubrics/${LESSON}`, { ...change, isPreview: true })).toMatchObject(
-    { changedGrades: 1 },
+    { learners: [{ lessons: [{ after: { points: 5.5 } }] }] },
   )
   await test.json(instructor, 'PUT', `${path}/rubrics/${LESSON}`, change)
   expect((await standingOf(learner)).points).toBe(5.5)

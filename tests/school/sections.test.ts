@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { sql } from 'kysely'
 import { expect, it } from 'vitest'
-import type { MoveEffect } from '../../src/contract/school-sections.ts'
+import type { Effect } from '../../src/contract/school-actions.ts'
 import type { ClassOverview, HistoryEntry, Roster } from '../../src/contract/school-teach.ts'
 import type { Account, LessonStanding } from '../../src/contract/school.ts'
 import { getCurrentClass } from '../../src/page/stores/school/client.ts'
@@ -32,7 +32,7 @@ async function sections() {
   const get = <T>(path: string) => test.json<T>(instructor, 'GET', path)
   return {
     ...{ a, b, instructor, ada, address, get },
-    move: (more = {}) => test.json<MoveEffect>(instructor, 'PUT', address, { to: id, ...more }),
+    move: (more = {}) => test.json<Effect>(instructor, 'PUT', address, { to: id, ...more }),
     remove: () => test.json(instructor, 'DELETE', `${a.path}/members/${ada.id}`),
     csv: async (path: string) => (await test.send(instructor, 'GET', `${path}/gradebook.csv`)).text(),
     elsewhere: async (path: string) =>
@@ -76,15 +76,24 @@ it('[SC121, SC122] previews a move without making it, and then takes everything 
 
   const preview = await move({ isPreview: true })
   expect(preview).toMatchObject({
-    here: { total: 4 },
-    there: { total: 2 },
-    lessons: [{ here: { points: 4 }, there: { points: 2 } }],
+    learners: [
+      {
+        classId: a.classId,
+        total: { before: { total: 4 }, after: null },
+        lessons: [{ before: { points: 4 }, after: null }],
+      },
+      {
+        classId: b.classId,
+        total: { before: null, after: { total: 2 } },
+        lessons: [{ before: null, after: { points: 2 } }],
+      },
+    ],
     notes: [expect.stringContaining('is late by the deadline of “Section B”')],
   })
   expect(await standingIn(a.path, ada)).toMatchObject({ points: 4 })
   expect((await test.send(ada, 'GET', `${b.path}/standings`)).status).toBe(404)
 
-  expect(await move({ reason: 'A clash.' })).toEqual(preview)
+  expect(await move({ reason: 'A clash.' })).toEqual({ ...preview, action: expect.any(String) })
   expect(await standingIn(b.path, ada)).toMatchObject({ points: 2, attempts: 1, comment: 'Good.' })
   expect(await get(`${b.path}/members/${ada.id}/marks/${LESSON}`)).toMatchObject({ mark: { text: 'Neat.' } })
   expect((await get<ClassOverview>(`${b.path}/overview`)).attention).toContainEqual(
@@ -180,7 +189,7 @@ it('[SC122] names work that the other class has no lesson for, and keeps it in s
   const { a, b, instructor, ada, move, get, csv, elsewhere } = await sections()
   await addEdition(test, instructor, a.path, helloFolder())
   await test.json(instructor, 'PUT', `${a.path}/members/${ada.id}/lessons/${HELLO}`, { ...NO_DECISION, points: 1 })
-  expect((await move()).staying).toHaveLength(1)
+  expect((await move()).notes).toEqual([expect.stringContaining('does not have “Hello”')])
   expect((await get<Roster>(`${a.path}/members`)).former).toMatchObject([
     { movedTo: 'Section B', total: null, grades: [{ lesson: HELLO, points: 1 }] },
   ])
@@ -246,7 +255,7 @@ it('[SC125] an archived class refuses every change and every newcomer, until it 
   const sitting = await candidate(test, a, ada)
   expect(await archive(true)).toMatch(/^409.*sitting an exam/)
   await sitting.tell(1, { isHandedIn: true })
-  expect(await archive(true)).toMatch(/^204/)
+  expect(await archive(true)).toMatch(/^200/)
 
   const allowed: string[] = []
   for (const { method, path } of ROUTES.filter((one) => one.method !== 'GET' && one.path.includes(':class'))) {
@@ -275,6 +284,6 @@ it('[SC125] an archived class refuses every change and every newcomer, until it 
   const copy = await test.json<{ id: string }>(instructor, 'POST', `${a.path}/copies`, { name: 'Next', days: 364 })
   await join(`/api/classes/${copy.id}`)
 
-  expect(await archive(false)).toMatch(/^204/)
+  expect(await archive(false)).toMatch(/^200/)
   expect(await accept(link.split('/').at(-1))).toMatch(/^200/)
 })

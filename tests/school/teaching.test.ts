@@ -41,7 +41,7 @@ it('[SC20] removes a learner, whose grades return with them; only an owner remov
   expect(await status(learner, 'GET', `${path}/standings`)).toBe(404)
   expect(await status(instructor, 'DELETE', `${path}/members/${instructor.id}`)).toBe(403)
   expect((await test.json<Roster>(instructor, 'GET', `${path}/members`)).members).toMatchObject([{ id: instructor.id }])
-  expect(await status(await test.addPerson('owner'), 'DELETE', `${path}/members/${instructor.id}`)).toBe(204)
+  expect(await status(await test.addPerson('owner'), 'DELETE', `${path}/members/${instructor.id}`)).toBe(200)
   await enrol(test.school.db, id, learner.id, 'learner', test.time)
   expect(await test.json(learner, 'GET', `${path}/standings`)).toMatchObject([{ attempts: 1 }])
 })

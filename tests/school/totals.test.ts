@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import type { ExplainedTotal } from '../../src/contract/scheme.ts'
+import type { Effect } from '../../src/contract/school-actions.ts'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
-import type { ClassEffect, LearnerEffect, WithdrawalEffects } from '../../src/contract/school-scheme.ts'
+import { COUNTS_FOR } from '../../src/contract/school-lessons.ts'
 import type { GradePage } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
@@ -77,8 +78,10 @@ it('[SC106] [SC114] withdrawing a lesson shows what each choice does, and does t
   const [other, max] = [await test.addPerson('learner', id, 'Other'), maxOf(SECOND)]
   await addGraded(test, id, learner, { lesson: SECOND })
   const address = `${path}/lessons/${SECOND}/withdrawal`
-  const effects = await test.json<WithdrawalEffects>(instructor, 'GET', address)
-  expect(Object.values(effects).map(({ changed }) => changed)).toEqual([2, 1, 0])
+  const changed = []
+  for (const countsFor of COUNTS_FOR)
+    changed.push((await test.json<Effect>(instructor, 'PUT', address, { countsFor, isPreview: true })).learners.length)
+  expect(changed).toEqual([2, 1, 0])
   for (const [countsFor, expected] of [
     [
       undefined,
@@ -119,8 +122,8 @@ it('[SC110] [SC114] [SC64] a scheme is previewed, applied and copied', async () 
     [{ lessons: { [LESSON]: { counts: 'practice' } } }, [0, second]],
   ] as const) {
     const before = await totalOf(learner)
-    const { totals } = await test.json<ClassEffect>(instructor, 'PUT', `${path}/scheme`, { ...change, isPreview: true })
-    expect([Object.values(totals[0]!.after), await totalOf(learner)]).toEqual([expected, before])
+    const { learners } = await test.json<Effect>(instructor, 'PUT', `${path}/scheme`, { ...change, isPreview: true })
+    expect([Object.values(learners[0]!.total.after!), await totalOf(learner)]).toEqual([expected, before])
     await test.json(instructor, 'PUT', `${path}/scheme`, change)
     expect(await totalOf(learner)).toEqual(expected)
   }
@@ -136,12 +139,12 @@ it('[SC112] [SC114] an extra attempt is for new work, unless the instructor give
   for (const points of [1, 2]) await addGraded(test, id, learner, { points })
   test.time++
   const grant = (more: object) =>
-    test.json<LearnerEffect>(instructor, 'PUT', `${path}/members/${learner.id}/lessons/${LESSON}`, {
+    test.json<Effect>(instructor, 'PUT', `${path}/members/${learner.id}/lessons/${LESSON}`, {
       ...NO_DECISION,
       extraAttempts: 1,
       ...more,
     })
-  expect((await grant({ isPreview: true, countsEarlierWork: true })).lessons[0]!.after.points).toBe(2)
+  expect((await grant({ isPreview: true, countsEarlierWork: true })).learners[0]!.lessons[0]!.after!.points).toBe(2)
   expect(await standingOf(learner)).toMatchObject({ points: 1, attemptsAllowed: 1 })
   await grant({})
   expect(await standingOf(learner)).toMatchObject({ points: 1, attempts: 1, attemptsAllowed: 2 })

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, expect, it, vi } from 'vitest'
 import { getFileText } from '../../src/contract/files.ts'
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
-import type { LessonChange, ShownLesson, Upload } from '../../src/contract/school-lessons.ts'
+import type { Publication, ShownLesson, Upload } from '../../src/contract/school-lessons.ts'
 import type { LearnerInLesson, Regrade } from '../../src/contract/school-teach.ts'
 import type { Submission } from '../../src/contract/school.ts'
 import { Grader } from '../../src/grading/grader.ts'
@@ -31,9 +31,7 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
     test.json<T>(instructor, method, path + address, body)
   const publish = async ({ id, basedOn }: Upload) => {
     await proveUpload(test.school, { upload: id }, ATTEMPT)
-    const change = await as<LessonChange>('GET', `/uploads/${id}/change`)
-    await as('POST', `/uploads/${id}/publication`, { basedOn })
-    return change
+    return as<Publication>('POST', `/uploads/${id}/publication`, { basedOn })
   }
   const shown = () => test.json<ShownLesson>(learner, 'GET', `${path}/lessons/${GHOSTS.id}`)
   const dialog = () => as<LearnerInLesson>('GET', `/members/${learner.id}/lessons/${GHOSTS.id}`)
@@ -50,7 +48,7 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
   const correction = { folder: withLocked('api/Dockerfile'), basedOn: 1 }
   expect(await publish(await as<Upload>('POST', '/uploads', correction))).toMatchObject({
     sentences: expect.arrayContaining([`Learners’ edits now count in ${CLIENT}.`, 'It now locks api/Dockerfile.']),
-    grades: [],
+    learners: [],
     outdated: 1,
   })
   expect((await shown()).editable).toEqual([CLIENT])
@@ -60,8 +58,9 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
   await as('PUT', regrades)
   const { id } = await as<Regrade>('GET', regrades)
   await gradeSubmission(test.school, { submission, regrade: id }, grader, ATTEMPT)
-  expect((await as<Regrade>('GET', regrades)).changes).toMatchObject([{ before: 0, after: 6 }])
-  await as('POST', `${regrades}/application`, { id })
+  expect(await as('POST', `${regrades}/application`, { id })).toMatchObject({
+    learners: [{ lessons: [{ before: { points: 0 }, after: { points: 6 } }] }],
+  })
   const regraded = await result()
   expect([regraded.points, regraded.uncounted]).toEqual([6, undefined])
   // [G83] The lesson's own checks are worth its 4 points, as in the page.

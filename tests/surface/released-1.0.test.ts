@@ -31,7 +31,8 @@ describe('a school from the backup of release 1.0.0', () => {
   it('has the lesson that was published from the page, its editions, and the graded submission', async () => {
     expect(test.change).toMatchObject({ lessons: [], grades: [] })
     expect(test.report).toBe('')
-    for (const { who, address, body } of responses)
+    // That address gave the preview of an edition, which is now that of choosing it.
+    for (const { who, address, body } of responses.filter((one) => !one.address.endsWith('/change')))
       expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(withSecretHidden(body))
   })
 

@@ -124,7 +124,7 @@ it.skipIf(whyNoPostgres()).each([
   await start(async (test) => {
     expect(await finish(test.school)).toBe('')
     // An upgrade may add to the history.
-    for (const { who, address, body } of responses.filter((one) => !one.address.endsWith('/history')))
+    for (const { who, address, body } of responses.filter((one) => !/\/(history|change)$/.test(one.address)))
       expect(await test.json(people[who]!, 'GET', address), `${who}: ${address}`).toMatchObject(withSecretHidden(body))
   })
 })

@@ -16,7 +16,9 @@ it("[SC2] a school's routes keep their addresses, who may call them, and their r
 })
 
 it("a school's routes keep their responses", async () => {
-  const routes = callsOf('route', fs.globSync('src/school/**/*.ts', { cwd: ROOT }), { method: 'handle' })
+  const files = fs.globSync('src/school/**/*.ts', { cwd: ROOT, exclude: ['src/school/actions/action.ts'] })
+  // An action responds with the same effect as an undo, and with what its steps add to that.
+  const routes = [...callsOf('route', files, { method: 'handle' }), ...callsOf('action', files, { method: 'act' })]
   const lines = routes.map(({ text, shape }) => {
     // A path that is computed appears as it is written.
     const [method, path] = ['method', 'path'].map(

@@ -27,7 +27,7 @@ export interface Steps<Own, Acted extends Details, Concluded extends Details> {
   /** Makes the change, and adds to the history. It calls `standingsChanged` or `factsChanged`, as any change must. */
   act(call: Own, db: Db, action: string): Promise<Acted>
   /** For what depends on the effect, such as an entry in the history that quotes it. It may change no grade. */
-  conclude?(call: Own, db: Db, outcome: Outcome): Promise<Concluded>
+  conclude?(call: Own, db: Db, outcome: Outcome, acted: Acted): Promise<Concluded>
 }
 
 export interface Plan {
@@ -94,7 +94,7 @@ async function attempt<Own extends OfStaff>(
   if (users && !(await findConcerned(db, id))?.every((user) => users.includes(user))) throw new Rollback(null)
   const after = await takeSnapshots()
   const learners = classIds.flatMap((one, i) => compareSnapshots(one, { before: before[i]!, after: after[i]! }, now))
-  const concluded = await steps.conclude?.(call, db, { before, after, learners })
+  const concluded = await steps.conclude?.(call, db, { before, after, learners }, acted)
 
   const notes = [acted, concluded].flatMap((details) => details?.notes ?? [])
   const effect = { ...acted, ...concluded, learners, notes, action: null }

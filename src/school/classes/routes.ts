@@ -72,8 +72,8 @@ export const CLASS_ROUTES = [
     access: 'instructor',
     what: 'change of settings',
     body: z.object({
-      name: nameField,
-      isOpen: z.boolean(),
+      name: z.optional(nameField),
+      isOpen: flag,
       isRosterOnly: flag,
       handsInOnPass: flag,
       holdsCertificate: flag,

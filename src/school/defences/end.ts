@@ -25,21 +25,29 @@ export async function endSitting(school: School, db: Db, sitting: SittingRow): P
   return { ...sitting, ...change }
 }
 
-/** Locks a sitting that has begun, ends it if its time was up `at` that moment, and acts on it. */
+type Sought = Pick<SittingRow, 'id'> & Partial<Pick<SittingRow, 'class_id' | 'user_id'>>
+
+/** Locks a sitting that has begun. `db` is a transaction. */
+export async function lockSitting(db: Db, sought: Sought): Promise<SittingRow> {
+  const begun = db.selectFrom('defence_sittings').where('begun_at', 'is not', null)
+  const one = begun.where((is) => is.and(sought))
+  const owner = await one.select('user_id').executeTakeFirst()
+  // Whatever changes a sitting, or moves it to another class, locks the account first.
+  if (owner) await lockAccount(db, owner.user_id)
+  const found = await one.selectAll().forUpdate().executeTakeFirst()
+  if (found === undefined) throw notFound('defence')
+  return found
+}
+
+/** Locks it, ends it if its time was up `at` that moment, and acts on it. */
 export function withSitting<T>(
   school: School,
-  sought: Pick<SittingRow, 'id'> & Partial<Pick<SittingRow, 'class_id' | 'user_id'>>,
+  sought: Sought,
   at: number,
   act: (db: Db, sitting: SittingRow) => Promise<T>,
 ): Promise<T> {
   return school.db.transaction().execute(async (db) => {
-    const begun = db.selectFrom('defence_sittings').where('begun_at', 'is not', null)
-    const one = begun.where((is) => is.and(sought))
-    const owner = await one.select('user_id').executeTakeFirst()
-    // Whatever changes a sitting, or moves it to another class, locks the account first.
-    if (owner) await lockAccount(db, owner.user_id)
-    const found = await one.selectAll().forUpdate().executeTakeFirst()
-    if (found === undefined) throw notFound('defence')
+    const found = await lockSitting(db, sought)
     const isOver = found.ended_at !== null || at >= found.ends_at!.getTime() + LAST_CALL_MS
     return act(db, isOver && found.submission_id === null ? await endSitting(school, db, found) : found)
   })

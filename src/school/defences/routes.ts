@@ -14,7 +14,7 @@ import { lockPrediction, recordAnswer } from './answer.ts'
 import { loadCandidacy } from './candidates.ts'
 import { replaceCode } from './code.ts'
 import { loadDefendedWork } from './defended-work.ts'
-import { settleDefences, withSitting } from './end.ts'
+import { lockSitting, settleDefences, withSitting } from './end.ts'
 import { enterDefence } from './enter.ts'
 import { loadOwnDefence } from './own-defence.ts'
 import { discardDraw, refreshDraws } from './refresh-draws.ts'
@@ -141,11 +141,15 @@ export const DEFENCE_ROUTES = [
     worksWhenArchived: true,
     handle: (call) => onSitting(call, (db, sitting) => requestReplay(call, db, sitting)),
   }),
-  route({
+  action({
     method: 'POST',
     path: `${SITTING}/reopenings`,
     access: 'instructor',
     body: reopeningSchema,
-    handle: (call) => onSitting(call, (db, sitting) => reopenDefence(call, db, sitting)),
+    what: 'reopening of a defence',
+    // The end of a sitting whose time is up is no part of the action, and so is never undone.
+    prepare: (call) => onSitting(call, async () => {}),
+    act: async (call, db) =>
+      reopenDefence(call, db, await lockSitting(db, { id: call.params['sitting']!, class_id: call.inClass.id })),
   }),
 ]

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini'
 import { deviceSchema, sittingUpdateSchema, type DealtSitting, type Receipt } from '../../contract/school-exams.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
 import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
@@ -13,23 +14,29 @@ import { continueSitting, reopen, reopeningSchema, listReopenings } from './reop
 import { loadSittingDetail, listExamRolls, listSupervisedSittings } from './supervision.ts'
 import type { ExamSnapshot, Sitting } from './tables.ts'
 
-/** Locks the sitting that the path names, ends it if its time is up, and acts on it. With `user`, it must be theirs. */
-function withSitting<T>(
-  { school, params, inClass }: Pick<Call<'member'>, 'school' | 'params' | 'inClass'>,
+type AboutSitting = Pick<Call<'member'>, 'school' | 'params' | 'inClass'>
+
+/** Locks the sitting that the path names, in the transaction `db`. With `user`, it must be theirs. */
+async function lockSitting({ params, inClass }: AboutSitting, db: Db, user: string | null): Promise<Sitting> {
+  const sought = { id: requireUuid(params['sitting'], 'sitting'), class_id: inClass.id, ...(user && { user_id: user }) }
+  const all = db.selectFrom('sittings').selectAll()
+  const found = await all
+    .where((where) => where.and(sought))
+    .forUpdate()
+    .executeTakeFirst()
+  if (found === undefined) throw notFound('sitting')
+  return found
+}
+
+/** Locks it, ends it if its time is up, and acts on it. */
+const withSitting = <T>(
+  call: AboutSitting,
   user: string | null,
   act: (db: Db, sitting: Sitting) => Promise<T>,
-): Promise<T> {
-  const sought = { id: requireUuid(params['sitting'], 'sitting'), class_id: inClass.id, ...(user && { user_id: user }) }
-  return school.db.transaction().execute(async (db) => {
-    const all = db.selectFrom('sittings').selectAll()
-    const found = await all
-      .where((where) => where.and(sought))
-      .forUpdate()
-      .executeTakeFirst()
-    if (found === undefined) throw notFound('sitting')
-    return act(db, await settleSitting(school, db, found))
-  })
-}
+): Promise<T> =>
+  call.school.db
+    .transaction()
+    .execute(async (db) => act(db, await settleSitting(call.school, db, await lockSitting(call, db, user))))
 
 /**
  * Acts on the caller's sitting, unless it is over. `act` returns an HttpError instead of throwing it, so that what it has
@@ -75,12 +82,15 @@ export const EXAM_ROUTES = [
     handle: ({ school, inClass, params }) =>
       loadSittingDetail(school, inClass.id, requireUuid(params['sitting'], 'sitting')),
   }),
-  route({
+  action({
     method: 'POST',
     path: '/api/classes/:class/sittings/:sitting/reopenings',
     access: 'instructor',
     body: reopeningSchema,
-    handle: (call) => withSitting(call, null, (db, sitting) => reopen(call, db, sitting)),
+    what: 'reopening of a sitting',
+    // The end of a sitting whose time is up is no part of the action, and so is never undone.
+    prepare: (call) => withSitting(call, null, async () => {}),
+    act: async (call, db) => reopen(call, db, await lockSitting(call, db, null)),
   }),
   route({
     method: 'POST',

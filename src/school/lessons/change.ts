@@ -1,32 +1,28 @@
-import type { LessonChange, Place } from '../../contract/school-lessons.ts'
-import { toPerson } from '../classes/learners.ts'
-import { lockClass } from '../classes/roster.ts'
+import type { Place, Publication } from '../../contract/school-lessons.ts'
+import type { LessonStanding } from '../../contract/school.ts'
+import { listChangedFigures } from '../actions/conclusions.ts'
+import type { Outcome } from '../actions/perform.ts'
 import { describeChange, UNUSED, countLessonUsage } from '../course/describe-change.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
-import { computeGradeChanges, changeText } from '../course/grade-changes.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { computeClassGrades } from '../grades/class-grades.ts'
-import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { recordEvents } from '../grades/events.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { lessonsChanged, lessonsOfClass, schoolOfClass, getBaseSchool, type ClassLesson } from './class-view.ts'
+import { lessonsChanged, lessonsOfClass, getBaseSchool, type ClassLesson } from './class-view.ts'
 import { entryOfEdition, gradedEdition, findWorldLesson } from './graded-edition.ts'
 import type { BuiltEdition } from './tables.ts'
 
 type ByInstructor = Pick<Call<'instructor'>, 'school' | 'inClass' | 'caller'>
 
-/** Changes a class's lessons in a transaction. Its instructors take turns, and each gets the lessons as they are then. */
-export const inLessonsTransaction = <T>(
-  { school, inClass }: ByInstructor,
-  change: (db: Db, lessons: ClassLesson[]) => Promise<T>,
-): Promise<T> =>
-  school.db.transaction().execute(async (db) => {
-    await lockClass(db, inClass.id)
-    const result = await change(db, await lessonsOfClass(school, inClass.id, db))
-    await lessonsChanged(db, inClass.id)
+/** Makes a step for an action that changes a class's lessons. */
+export const changingLessons =
+  <Own extends ByInstructor, T>(change: (call: Own, db: Db, lessons: ClassLesson[]) => Promise<T>) =>
+  async (call: Own, db: Db): Promise<T> => {
+    const result = await change(call, db, await lessonsOfClass(call.school, call.inClass.id, db))
+    await lessonsChanged(db, call.inClass.id)
     return result
-  })
+  }
 
 type Columns = Partial<{
   edition_id: string | null
@@ -95,7 +91,7 @@ export async function assertCurrentEdition(
 }
 
 /** What a class's syllabus would say of a lesson with this edition; with the course's own if `built` is null. */
-function entryWith(school: School, id: string, built: BuiltEdition | null): SyllabusEntry {
+export function entryWith(school: School, id: string, built: BuiltEdition | null): SyllabusEntry {
   const whole = getBaseSchool(school)
   if (built === null) return whole.syllabus.get(id)!
   if (built.worldOf !== undefined && findWorldLesson(whole, built) === undefined)
@@ -104,57 +100,50 @@ function entryWith(school: School, id: string, built: BuiltEdition | null): Syll
   return entryOfEdition(whole, graded, built.pointsMax)
 }
 
-/** [SC102] What it does to a class if this edition becomes the current one. In a transaction, give that as `db`. */
-export async function previewEditionChange(
-  school: School,
-  db: Db,
-  classId: string,
-  id: string,
-  built: BuiltEdition | null,
-) {
-  const next = entryWith(school, id, built)
-  const old = (await schoolOfClass(school, classId, db)).syllabus.get(id)
-  if (old === undefined)
-    return { next, title: next.title, sentences: ['The class gets a new lesson.'], grades: [], outdated: 0 }
-  const described = describeChange(old, next, (await countLessonUsage(db, classId)).get(id) ?? UNUSED)
-  const grades = await computeGradeChanges(db, classId, [[old, next]])
-  const { rows } = await computeClassGrades(db, classId, [next])
-  return {
-    next,
-    title: next.title,
-    sentences: described.length > 0 ? described : ['Its checks, its points and learners’ work stay as they are.'],
-    grades: grades.map((one) => ({ learner: toPerson(one.learner), change: changeText(one) })),
-    outdated: rows.filter(({ standings }) => standings[0]!.isOutdated).length,
-  } satisfies LessonChange & { next: SyllabusEntry }
+async function describeEdition({ school, inClass }: ByInstructor, db: Db, next: SyllabusEntry): Promise<string[]> {
+  const old = school.syllabus.get(next.id)
+  if (old === undefined) return ['The class gets a new lesson.']
+  const described = describeChange(old, next, (await countLessonUsage(db, inClass.id)).get(next.id) ?? UNUSED)
+  return described.length > 0 ? described : ['Its checks, its points and learners’ work stay as they are.']
 }
 
-/** [SC102] Gives a class an edition, and records what that changes. Returns how many grades then want a regrade. */
+/** [SC102] Gives a class an edition, and returns how that changes the lesson. */
 export async function makeCurrent(
   call: ByInstructor,
   db: Db,
   lesson: string,
   edition: { id: string; built: BuiltEdition } | null,
   { text, reason }: { text: string; reason: string },
-): Promise<number> {
+): Promise<{ lesson: string; sentences: string[] }> {
   const { school, inClass, caller } = call
-  const [class_id, author_id] = [inClass.id, caller.id]
-  const { next, sentences, grades, outdated } = await previewEditionChange(
-    school,
-    db,
-    class_id,
-    lesson,
-    edition?.built ?? null,
-  )
-  const at = new Date(school.now())
-  await setLesson(db, class_id, lesson, { edition_id: edition?.id ?? null, author_id, at, is_withdrawn: false })
+  const [class_id, at, next] = [inClass.id, new Date(school.now()), entryWith(school, lesson, edition?.built ?? null)]
+  const sentences = await describeEdition(call, db, next)
+  await setLesson(db, class_id, lesson, {
+    edition_id: edition?.id ?? null,
+    author_id: caller.id,
+    at,
+    is_withdrawn: false,
+  })
   const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id, lesson }))
   await previews.where('applied_at', 'is', null).where('digest', '!=', next.digest).execute()
   await recordLessonEvent(call, db, lesson, [text, ...sentences].join(' '), reason)
-  const ofGrades = grades.map(({ learner, change }): ClassEvent => {
-    const why = { text: `The grade went ${change}.`, reason: 'The lesson has a new maximum.' }
-    return { class_id, user_id: learner.id, lesson, kind: 'lesson', author_id, ...why }
-  })
+  await standingsChanged(school, db, { classId: class_id, lesson })
+  return { lesson, sentences }
+}
+
+/** [SC102] Records the grades that `makeCurrent` has changed, and counts those that now want a regrade. */
+export async function concludeEdition(
+  { school, inClass, caller }: ByInstructor,
+  db: Db,
+  outcome: Outcome,
+  { lesson }: { lesson: string },
+): Promise<Pick<Publication, 'outdated'>> {
+  const event = { class_id: inClass.id, lesson, kind: 'lesson', author_id: caller.id } as const
+  const ofGrades = listChangedFigures(outcome, lesson).map(({ learner, text }) => ({
+    ...event,
+    ...{ user_id: learner.id, text: `The grade went ${text}.`, reason: 'The lesson has a new maximum.' },
+  }))
   await recordEvents(db, school.now(), ofGrades)
-  if (grades.length > 0) await standingsChanged(school, db, { classId: class_id, lesson })
-  return outdated
+  const isOutdated = (own: LessonStanding): boolean => own.lesson === lesson && own.isOutdated
+  return { outdated: [...outcome.after[0]!.rows.values()].filter(({ standings }) => standings.some(isOutdated)).length }
 }

@@ -5,22 +5,17 @@ import {
   type CountsFor,
   type Edition,
   type EditionFolder,
-  type LessonChange,
-  type Publication,
+  type Place,
 } from '../../contract/school-lessons.ts'
 import { TOTAL } from '../../contract/school-lti.ts'
-import type { WithdrawalEffects } from '../../contract/school-scheme.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
-import { computeClassGrades } from '../grades/class-grades.ts'
-import { previewForClass } from '../grades/effects.ts'
-import { countWithdrawn } from '../grades/standing.ts'
-import { loadDropLowest } from '../grades/totals.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, notFound, route, type Call } from '../http/route.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import {
-  previewEditionChange,
-  inLessonsTransaction,
+  changingLessons,
+  concludeEdition,
   makeCurrent,
   positionLesson,
   recordLessonEvent,
@@ -104,42 +99,49 @@ const IN_TOTALS: Record<CountsFor, string> = {
   everybody: 'It still counts for everybody.',
 }
 
-/** [SC114] */
-async function previewWithdrawal(call: Call<'instructor'>): Promise<WithdrawalEffects> {
-  const [{ school, inClass }, { id }] = [call, await listedIn(call)]
-  const grades = await computeClassGrades(school.db, inClass.id, school.syllabus.values())
-  const dropLowest = await loadDropLowest(school, inClass.id)
-  const { counts } = grades.lessons.find(({ entry }) => entry.id === id)!.policy.scheme
-  const effectOf = (whom: CountsFor) =>
-    previewForClass(
-      grades,
-      (own) => (own.lesson === id ? { ...own, counts, ...countWithdrawn(whom) } : own),
-      [dropLowest, dropLowest],
-      school.now(),
-    )
-  return Object.fromEntries(COUNTS_FOR.map((whom) => [whom, effectOf(whom)])) as WithdrawalEffects
+/** A null `countsFor` restores the lesson. */
+async function setWithdrawn(
+  call: Call<'instructor'>,
+  db: Db,
+  lessons: ClassLesson[],
+  countsFor: CountsFor | null,
+  reason = '',
+): Promise<void> {
+  const [lesson, isWithdrawn] = [named(call, lessons), countsFor !== null]
+  if ((call.school.syllabus.get(lesson.id)?.countsFor ?? null) === countsFor) return
+  if (lesson.lacksWorld) throw new HttpError(409, LACKS_WORLD)
+  if (isWithdrawn && lessons.every((one) => one.isWithdrawn || one === lesson))
+    throw new HttpError(409, 'This is the class’s last lesson. Add or restore another first.')
+  await setLesson(db, call.inClass.id, lesson.id, {
+    is_withdrawn: isWithdrawn,
+    ...(countsFor && { counts_for: countsFor }),
+  })
+  await queueScores(call.school, db, { classId: call.inClass.id, lesson: TOTAL })
+  const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id: call.inClass.id, lesson: lesson.id }))
+  await previews.where('applied_at', 'is', null).execute()
+  const text = countsFor
+    ? `Withdrawn. Its grades stay, and nothing more can be handed in. ${IN_TOTALS[countsFor]}`
+    : 'Restored.'
+  await recordLessonEvent(call, db, lesson.id, text, reason)
 }
 
-/** A null `countsFor` restores the lesson. */
-const setWithdrawn = (call: Call<'instructor'>, countsFor: CountsFor | null, reason = ''): Promise<void> =>
-  inLessonsTransaction(call, async (db, lessons) => {
-    const [lesson, isWithdrawn] = [named(call, lessons), countsFor !== null]
-    if ((call.school.syllabus.get(lesson.id)?.countsFor ?? null) === countsFor) return
-    if (lesson.lacksWorld) throw new HttpError(409, LACKS_WORLD)
-    if (isWithdrawn && lessons.every((one) => one.isWithdrawn || one === lesson))
-      throw new HttpError(409, 'This is the class’s last lesson. Add or restore another first.')
-    await setLesson(db, call.inClass.id, lesson.id, {
-      is_withdrawn: isWithdrawn,
-      ...(countsFor && { counts_for: countsFor }),
-    })
-    await queueScores(call.school, db, { classId: call.inClass.id, lesson: TOTAL })
-    const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id: call.inClass.id, lesson: lesson.id }))
-    await previews.where('applied_at', 'is', null).execute()
-    const text = countsFor
-      ? `Withdrawn. Its grades stay, and nothing more can be handed in. ${IN_TOTALS[countsFor]}`
-      : 'Restored.'
-    await recordLessonEvent(call, db, lesson.id, text, reason)
-  })
+const choiceSchema = z.object({ edition: editionField, basedOn: editionField, reason: reasonField })
+
+async function chooseEdition(call: Call<'instructor', z.infer<typeof choiceSchema>>, db: Db, lessons: ClassLesson[]) {
+  const [lesson, { edition, basedOn, reason }] = [named(call, lessons), call.body]
+  await assertCurrentEdition(db, call.inClass.id, lesson, basedOn)
+  const text = `Went back to ${edition === 0 ? 'the course’s edition' : `edition ${edition}`}.`
+  const earlier = await editionIn(db, call, lesson.id, edition)
+  return { edition, ...(await makeCurrent(call, db, lesson.id, earlier, { text, reason })) }
+}
+
+async function place(call: Call<'instructor', Place>, db: Db, lessons: ClassLesson[]): Promise<void> {
+  const { id, part } = named(call, lessons)
+  if (!isAdded(call, id) && part.id !== call.body.part)
+    throw new HttpError(422, 'A lesson of the course stays in its part, because the part’s badge requires it.')
+  const where = await positionLesson(db, call.inClass.id, lessons, id, call.body)
+  await recordLessonEvent(call, db, id, `Moved. It now comes ${where}.`)
+}
 
 /** [SC100] A class's own list of lessons, and their editions. */
 export const LESSON_ROUTES = [
@@ -170,72 +172,36 @@ export const LESSON_ROUTES = [
       return rows.map(({ number, name, at, note }) => ({ edition: number!, by: name, at: at.getTime(), note }))
     },
   }),
-  route({
-    method: 'GET',
-    path: '/api/classes/:class/lessons/:part/:name/editions/:edition/change',
-    access: 'instructor',
-    async handle(call): Promise<LessonChange> {
-      const [{ school, inClass, params }, { id }] = [call, await listedIn(call)]
-      const edition = await editionIn(school.db, call, id, Number(/^\d{1,9}$/.exec(params['edition']!)?.[0] ?? -1))
-      const { next: _next, ...change } = await previewEditionChange(
-        school,
-        school.db,
-        inClass.id,
-        id,
-        edition?.built ?? null,
-      )
-      return change
-    },
-  }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/lessons/:part/:name/edition',
     access: 'instructor',
-    body: z.object({ edition: editionField, basedOn: editionField, reason: reasonField }),
-    handle: (call): Promise<Publication> =>
-      inLessonsTransaction(call, async (db, lessons) => {
-        const [lesson, { edition, basedOn, reason }] = [named(call, lessons), call.body]
-        await assertCurrentEdition(db, call.inClass.id, lesson, basedOn)
-        const text = `Went back to ${edition === 0 ? 'the course’s edition' : `edition ${edition}`}.`
-        const earlier = await editionIn(db, call, lesson.id, edition)
-        return { edition, outdated: await makeCurrent(call, db, lesson.id, earlier, { text, reason }) }
-      }),
+    what: 'choice of an edition',
+    body: choiceSchema,
+    act: changingLessons(chooseEdition),
+    conclude: concludeEdition,
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/lessons/:part/:name/place',
     access: 'instructor',
+    what: 'move of a lesson',
     body: placeSchema,
-    handle: (call): Promise<void> =>
-      inLessonsTransaction(call, async (db, lessons) => {
-        const { id, part } = named(call, lessons)
-        if (!isAdded(call, id) && part.id !== call.body.part)
-          throw new HttpError(422, 'A lesson of the course stays in its part, because the part’s badge requires it.')
-        await recordLessonEvent(
-          call,
-          db,
-          id,
-          `Moved. It now comes ${await positionLesson(db, call.inClass.id, lessons, id, call.body)}.`,
-        )
-      }),
+    act: changingLessons(place),
   }),
-  route({
-    method: 'GET',
-    path: '/api/classes/:class/lessons/:part/:name/withdrawal',
-    access: 'instructor',
-    handle: previewWithdrawal,
-  }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/lessons/:part/:name/withdrawal',
     access: 'instructor',
+    what: 'withdrawal of a lesson',
     body: z.object({ countsFor: z._default(z.enum(COUNTS_FOR), 'those-with-a-grade'), reason: reasonField }),
-    handle: (call) => setWithdrawn(call, call.body.countsFor, call.body.reason),
+    act: changingLessons((call, db, lessons) => setWithdrawn(call, db, lessons, call.body.countsFor, call.body.reason)),
   }),
-  route({
+  action({
     method: 'DELETE',
     path: '/api/classes/:class/lessons/:part/:name/withdrawal',
     access: 'instructor',
-    handle: (call) => setWithdrawn(call, null),
+    what: 'restoring of a lesson',
+    act: changingLessons((call: Call<'instructor'>, db, lessons) => setWithdrawn(call, db, lessons, null)),
   }),
 ]

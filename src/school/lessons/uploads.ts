@@ -1,9 +1,10 @@
 import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import { lessonFolderSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
-import type { LessonChange, Place, Publication, Upload } from '../../contract/school-lessons.ts'
+import type { Place, Upload } from '../../contract/school-lessons.ts'
 import { formatProblem } from '../../contract/usage-error.ts'
 import { findLimitViolations } from '../../course/lesson/untrusted/limits.ts'
+import { action } from '../actions/action.ts'
 import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { reasonField, timeField } from '../http/fields.ts'
@@ -11,8 +12,9 @@ import { HttpError, requireUuid, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { recordPolicies } from '../teaching/policies.ts'
 import {
-  previewEditionChange,
-  inLessonsTransaction,
+  changingLessons,
+  concludeEdition,
+  entryWith,
   makeCurrent,
   positionLesson,
   assertCurrentEdition,
@@ -106,37 +108,36 @@ interface Confirmation {
 
 async function setOpening(call: Call<'instructor'>, db: Db, id: string, built: BuiltEdition, opens: number) {
   const { school, inClass, caller } = call
-  const { next: lesson } = await previewEditionChange(school, db, inClass.id, id, built)
+  const lesson = entryWith(school, id, built)
   await recordPolicies(school, db, { class_id: inClass.id, author_id: caller.id, reason: '' }, [
     { lesson, policy: { opens } },
   ])
 }
 
-const publish = (call: Call<'instructor', Confirmation>): Promise<Publication> =>
-  inLessonsTransaction(call, async (db, lessons) => {
-    const { inClass, body } = call
-    const { lesson, ...upload } = await provedIn(db, call)
-    const current = lessons.find(({ id }) => id === lesson)
-    await assertCurrentEdition(db, inClass.id, current, body.basedOn)
-    if (body.opens != null) {
-      if (current) throw new HttpError(422, 'The class has this lesson already. Change its dates under Dates.')
-      await setOpening(call, db, lesson, upload.built, body.opens)
-    }
-    const { last } = await db
-      .selectFrom('lesson_editions')
-      .select(({ fn }) => fn.max('number').as('last'))
-      .where((is) => is.and({ class_id: inClass.id, lesson }))
-      .executeTakeFirstOrThrow()
-    const edition = (last ?? 0) + 1
-    const published = { number: edition, note: body.note, at: new Date(call.school.now()) }
-    await db.updateTable('lesson_editions').set(published).where('id', '=', upload.id).execute()
-    const text = `Published edition ${edition}.`
-    const outdated = await makeCurrent(call, db, lesson, upload, { text, reason: body.note })
-    const { id: after, part } = lessons.at(-1)!
-    if (current === undefined)
-      await positionLesson(db, inClass.id, lessons, lesson, body.place ?? { part: part.id, after })
-    return { edition, outdated }
-  })
+const publish = changingLessons(async (call: Call<'instructor', Confirmation>, db, lessons) => {
+  const { inClass, body } = call
+  const { lesson, ...upload } = await provedIn(db, call)
+  const current = lessons.find(({ id }) => id === lesson)
+  await assertCurrentEdition(db, inClass.id, current, body.basedOn)
+  if (body.opens != null) {
+    if (current) throw new HttpError(422, 'The class has this lesson already. Change its dates under Dates.')
+    await setOpening(call, db, lesson, upload.built, body.opens)
+  }
+  const { last } = await db
+    .selectFrom('lesson_editions')
+    .select(({ fn }) => fn.max('number').as('last'))
+    .where((is) => is.and({ class_id: inClass.id, lesson }))
+    .executeTakeFirstOrThrow()
+  const edition = (last ?? 0) + 1
+  const published = { number: edition, note: body.note, at: new Date(call.school.now()) }
+  await db.updateTable('lesson_editions').set(published).where('id', '=', upload.id).execute()
+  const text = `Published edition ${edition}.`
+  const change = await makeCurrent(call, db, lesson, upload, { text, reason: body.note })
+  const { id: after, part } = lessons.at(-1)!
+  if (current === undefined)
+    await positionLesson(db, inClass.id, lessons, lesson, body.place ?? { part: part.id, after })
+  return { edition, ...change }
+})
 
 /** [SC101] [SC102] The way of a folder to a class: upload, proof, preview and publication. */
 export const UPLOAD_ROUTES = [
@@ -168,18 +169,7 @@ export const UPLOAD_ROUTES = [
       await one.where('number', 'is', null).execute()
     },
   }),
-  route({
-    method: 'GET',
-    path: '/api/classes/:class/uploads/:upload/change',
-    access: 'instructor',
-    async handle(call): Promise<LessonChange> {
-      const { school, inClass } = call
-      const { lesson, built } = await provedIn(school.db, call)
-      const { next: _next, ...change } = await previewEditionChange(school, school.db, inClass.id, lesson, built)
-      return change
-    },
-  }),
-  route({
+  action({
     method: 'POST',
     path: '/api/classes/:class/uploads/:upload/publication',
     access: 'instructor',
@@ -189,6 +179,8 @@ export const UPLOAD_ROUTES = [
       place: z.optional(placeSchema),
       opens: z.optional(timeField),
     }),
-    handle: publish,
+    what: 'publication of a lesson',
+    act: publish,
+    conclude: concludeEdition,
   }),
 ]

@@ -2,21 +2,14 @@ import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
 import { MARKING_LIMITS, type Rubric } from '../../contract/school-marking.ts'
 import { isDefenceId } from '../../contract/school-defences.ts'
-import type { ClassEffect } from '../../contract/school-scheme.ts'
 import { plural } from '../../lib/plural.ts'
 import { signedPoints } from '../../lib/signed-points.ts'
-import { lockClass } from '../classes/roster.ts'
-import type { SyllabusEntry } from '../course/syllabus-entry.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { computeClassGrades } from '../grades/class-grades.ts'
-import { previewForClass } from '../grades/effects.ts'
 import { recordEvents } from '../grades/events.ts'
-import { NO_FACTS } from '../grades/facts.ts'
-import { computeStanding } from '../grades/standing.ts'
-import { loadDropLowest } from '../grades/totals.ts'
 import { textField } from '../http/fields.ts'
-import { HttpError, route, type Call } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { requireSyllabusEntryParam } from '../teaching/path-params.ts'
 
 const { items: MAX_ITEMS, points: MAX_POINTS } = MARKING_LIMITS
@@ -53,30 +46,6 @@ export async function loadRubric(
   return (await all.orderBy('id', 'desc').limit(1).executeTakeFirst()) ?? { rubric: null, revision: 0 }
 }
 
-async function preview(
-  { school, inClass }: Call<'instructor'>,
-  entry: SyllabusEntry,
-  rubric: Rubric | null,
-): Promise<ClassEffect> {
-  const grades = await computeClassGrades(school.db, inClass.id, school.syllabus.values())
-  const rules = { ...grades.lessons.find((one) => one.entry.id === entry.id)!.policy, rubric }
-  const dropLowest = await loadDropLowest(school, inClass.id)
-  let changedGrades = 0
-  const effect = previewForClass(
-    grades,
-    (own, { learner, facts }) => {
-      if (own.lesson !== entry.id) return own
-      const written = grades.written.about(learner.id, entry.id)
-      const next = computeStanding(entry, rules, facts.get(entry.id) ?? NO_FACTS, written, learner.accommodation)
-      changedGrades += Number(next.points !== own.points)
-      return next
-    },
-    [dropLowest, dropLowest],
-    school.now(),
-  )
-  return { ...effect, changedGrades }
-}
-
 const describe = (rubric: Rubric | null): string =>
   rubric === null
     ? 'The rubric was removed, so marks no longer count.'
@@ -86,32 +55,29 @@ const describe = (rubric: Rubric | null): string =>
       ].join(' ')
 
 /** [SC117] Marks name a rubric's items, so a change here reaches everybody who has got the item. */
-export const RUBRIC_ROUTE = route({
+export const RUBRIC_ROUTE = action({
   method: 'PUT',
   path: '/api/classes/:class/rubrics/:part/:name',
   access: 'instructor',
-  body: z.object({ rubric: z.nullable(rubricSchema), follows: z.int(), isPreview: z._default(z.boolean(), false) }),
-  async handle(call): Promise<ClassEffect | void> {
+  what: 'change of a rubric',
+  body: z.object({ rubric: z.nullable(rubricSchema), follows: z.int() }),
+  async act(call, db) {
     const { school, inClass, caller } = call
-    const [{ rubric, follows, isPreview }, entry] = [call.body, requireSyllabusEntryParam(call)]
+    const [{ rubric, follows }, entry] = [call.body, requireSyllabusEntryParam(call)]
     if (school.course.lessons.get(entry.id)?.lesson.sitting)
       throw new HttpError(422, 'A drill or an exam has no code to mark. Give bonus points, or points by hand.')
     if (isDefenceId(entry.id))
       throw new HttpError(422, 'The school marks a defence. Give bonus points, or points by hand.')
-    if (isPreview) return preview(call, entry, rubric)
-    await school.db.transaction().execute(async (db) => {
-      await lockClass(db, inClass.id)
-      const present = await loadRubric(db, inClass.id, entry.id)
-      if (present.revision !== follows)
-        throw new HttpError(409, 'Somebody has just changed this rubric. Nothing was saved: open it again.')
-      if (isDeepStrictEqual(present.rubric, rubric)) return
-      const row = { class_id: inClass.id, lesson: entry.id, author_id: caller.id }
-      await db
-        .insertInto('rubrics')
-        .values({ ...row, rubric: rubric && JSON.stringify(rubric), at: new Date(school.now()) })
-        .execute()
-      await recordEvents(db, school.now(), [{ ...row, kind: 'mark', text: describe(rubric) }])
-      await standingsChanged(school, db, { classId: inClass.id, lesson: entry.id })
-    })
+    const present = await loadRubric(db, inClass.id, entry.id)
+    if (present.revision !== follows)
+      throw new HttpError(409, 'Somebody has just changed this rubric. Nothing was saved: open it again.')
+    if (isDeepStrictEqual(present.rubric, rubric)) return
+    const row = { class_id: inClass.id, lesson: entry.id, author_id: caller.id }
+    await db
+      .insertInto('rubrics')
+      .values({ ...row, rubric: rubric && JSON.stringify(rubric), at: new Date(school.now()) })
+      .execute()
+    await recordEvents(db, school.now(), [{ ...row, kind: 'mark', text: describe(rubric) }])
+    await standingsChanged(school, db, { classId: inClass.id, lesson: entry.id })
   },
 })

@@ -1,9 +1,7 @@
-import type { MoveEffect } from '../../contract/school-sections.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Db } from '../database/tables.ts'
 import { loadClassRules } from '../grades/class-policies.ts'
 import { readFacts } from '../grades/facts.ts'
-import { hasGrade, toLessonGrade } from '../grades/former-grades.ts'
 import { isHeld } from '../grades/release.ts'
 import { loadMemberTotal } from '../grades/totals.ts'
 import type { School } from '../school.ts'
@@ -23,13 +21,8 @@ export async function readLearnerState(school: School, db: Db, classId: string, 
 
 export type LearnerState = Awaited<ReturnType<typeof readLearnerState>>
 
-/** [SC122] Compares the old class before a move with the new one after it. `target`: the name of the new one. */
-export function describeMove(here: LearnerState, there: LearnerState, target: string, now: number): MoveEffect {
-  const lessons = there.standings.flatMap((after) => {
-    const before = here.standings.find(({ lesson }) => lesson === after.lesson)
-    if (!hasGrade(after) && !(before && hasGrade(before))) return []
-    return [{ here: before ? toLessonGrade(before) : null, there: toLessonGrade(after) }]
-  })
+/** [SC122] What a move does besides changing grades. `there` is the new class afterwards, and `target` its name. */
+export function describeMove(here: LearnerState, there: LearnerState, target: string, now: number): string[] {
   const notes = there.standings.flatMap((after) => {
     const { lesson, title, attemptsAllowed } = after
     const [before, own] = [here.standings.find((one) => one.lesson === lesson), here.facts.get(lesson)]
@@ -57,11 +50,8 @@ export function describeMove(here: LearnerState, there: LearnerState, target: st
     ].filter((note) => note !== false)
   })
   const staying = [...here.facts.keys()].filter((lesson) => !there.syllabus.has(lesson))
-  return {
-    here: here.total,
-    there: there.total,
-    lessons,
-    staying: staying.map((lesson) => here.syllabus.get(lesson)?.title ?? lesson),
-    notes,
-  }
+  if (staying.length === 0) return notes
+  const titles = staying.map((lesson) => `“${here.syllabus.get(lesson)?.title ?? lesson}”`)
+  const list = new Intl.ListFormat('en-GB').format(titles)
+  return [`“${target}” does not have ${list}, so that work stays in this class, under its former learners.`, ...notes]
 }

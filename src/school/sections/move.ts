@@ -1,20 +1,19 @@
 import * as z from 'zod/mini'
-import type { MoveEffect } from '../../contract/school-sections.ts'
+import type { Effect } from '../../contract/school-actions.ts'
+import { action } from '../actions/action.ts'
 import { selectFormerLearners } from '../classes/former-learners.ts'
 import { enrol } from '../classes/invitations.ts'
-import { lockClass } from '../classes/roster.ts'
 import { loadClassSettings } from '../classes/settings.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { settleDefences } from '../defences/end.ts'
 import { settleAllSittings } from '../exams/end-sitting.ts'
 import { factsChanged, learnersChanged, workArrived } from '../grades/changes.ts'
-import { tryOut } from '../grades/effects.ts'
 import { recordEvents } from '../grades/events.ts'
 import { leaveGroups } from '../groups/leave.ts'
 import { authoriseCaller } from '../http/authorisation.ts'
 import { reasonField } from '../http/fields.ts'
-import { HttpError, notFound, requireUuid, route, type Call } from '../http/route.ts'
+import { HttpError, notFound, requireUuid, type Call } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import { describeMove, readLearnerState } from './move-effect.ts'
@@ -23,7 +22,7 @@ import { moveMembership } from './move-membership.ts'
 import { moveRecords, type Move } from './move-records.ts'
 import { refuseWhileSitting } from './running-sittings.ts'
 
-const moveSchema = z.object({ to: z.string(), reason: reasonField, isPreview: z._default(z.boolean(), false) })
+const moveSchema = z.object({ to: z.string(), reason: reasonField })
 
 async function refuseUnlessMovable(db: Db, { user, from, to }: Move, target: string): Promise<void> {
   const roles = await db.selectFrom('members').select(['class_id', 'role']).where('user_id', '=', user).execute()
@@ -40,8 +39,7 @@ async function moveLearner(
   { school, inClass: { id: from }, caller, body: { to, reason } }: Call<'instructor', z.infer<typeof moveSchema>>,
   db: Db,
   user: string,
-): Promise<MoveEffect> {
-  for (const id of [from, to].sort()) await lockClass(db, id)
+): Promise<Pick<Effect, 'notes'>> {
   // Nothing can be handed in, and no sitting can begin, from here on.
   await lockAccount(db, user)
   const [other, now] = [await schoolOfClass(school, to, db), school.now()]
@@ -58,9 +56,9 @@ async function moveLearner(
   if (group !== null)
     notes.unshift(`They leave the group “${group}”, and keep what it has handed in. So do the others.`)
   await moveMarks(db, move, here, await readLearnerState(other, db, to, user))
-  const effect = describeMove(here, await readLearnerState(other, db, to, user), target, now)
+  const there = await readLearnerState(other, db, to, user)
 
-  const { total, outOf } = effect.there
+  const { total, outOf } = there.total
   const totals = `Their total went from ${here.total.total} of ${here.total.outOf} to ${total} of ${outOf}.`
   const event = { user_id: user, kind: 'member', author_id: caller.id, reason } as const
   await recordEvents(db, now, [
@@ -72,24 +70,24 @@ async function moveLearner(
   await workArrived(other, db, to, user)
   await learnersChanged(school, db, from)
   await learnersChanged(other, db, to)
-  return { ...effect, notes: [...effect.notes, ...notes] }
+  return { notes: [...describeMove(here, there, target, now), ...notes] }
 }
 
-/** [SC121, SC122] Moves a present or former learner to another class that the caller teaches, or previews that. */
-export const MOVE_ROUTE = route({
+/** [SC121, SC122] Moves a present or former learner to another class that the caller teaches. */
+export const MOVE_ROUTE = action({
   method: 'PUT',
   path: '/api/classes/:class/members/:user/class',
   access: 'instructor',
+  what: 'move of a learner',
   body: moveSchema,
-  async handle(call): Promise<MoveEffect> {
-    const { school, inClass, caller, params, body } = call
+  async prepare({ school, inClass, caller, params, body }) {
     const user = requireUuid(params['user'], 'learner')
     const target = (await authoriseCaller(school.db, 'instructor', caller, { class: body.to }))!
     if (target.id === inClass.id) throw new HttpError(422, 'Choose another class.')
     if (target.isArchived) throw new HttpError(409, 'That class is archived, so nobody can join it.')
     await settleAllSittings(school, user)
     await settleDefences(school, { user_id: user })
-    const act = (db: Db) => moveLearner(call, db, user)
-    return body.isPreview ? tryOut(school, act) : school.db.transaction().execute(act)
+    return target.id
   },
+  act: (call, db) => moveLearner(call, db, call.params['user']!),
 })

@@ -1,15 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
-import type { LearnerEffect } from '../../contract/school-scheme.ts'
 import { NO_ACCOMMODATION, type Accommodation } from '../../contract/school-teach.ts'
 import { plural } from '../../lib/plural.ts'
-import type { Db } from '../database/tables.ts'
-import { grantExtraTime } from '../exams/extra-time.ts'
+import { action } from '../actions/action.ts'
+import { listMovedDeadlines } from '../actions/conclusions.ts'
 import { factsChanged } from '../grades/changes.ts'
-import { previewForLearner } from '../grades/effects.ts'
 import { recordEvents } from '../grades/events.ts'
 import { extraMinutesField, reasonField, timeField } from '../http/fields.ts'
-import { route } from '../http/route.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import { requireLearnerParam } from './path-params.ts'
 
@@ -26,37 +23,33 @@ function describe({ extraDays, extraMinutes, excusedUntil }: Accommodation): str
 }
 
 /** [SC113] An exception that covers all of a learner's lessons, including those that are added later. */
-export const ACCOMMODATION_ROUTE = route({
+export const ACCOMMODATION_ROUTE = action({
   method: 'PUT',
   path: '/api/classes/:class/members/:user/accommodation',
   access: 'instructor',
+  what: 'change of a standing extension',
   body: z.object({
     extraDays: z.int(DAYS).check(z.minimum(0, DAYS), z.maximum(365, DAYS)),
     extraMinutes: extraMinutesField,
     excusedUntil: timeField,
     reason: reasonField,
-    isPreview: z._default(z.boolean(), false),
   }),
-  async handle(call): Promise<LearnerEffect | void> {
+  async act(call, db) {
     const { school, inClass, caller } = call
-    const { reason, isPreview, ...next } = call.body
+    const { reason, ...next } = call.body
     const member = { class_id: inClass.id, user_id: (await requireLearnerParam(call)).id }
-    const record = async (db: Db): Promise<void> => {
-      const accommodation = isDeepStrictEqual(next, NO_ACCOMMODATION) ? null : JSON.stringify(next)
-      await db
-        .updateTable('members')
-        .set({ accommodation })
-        .where((is) => is.and(member))
-        .execute()
-      await recordEvents(db, school.now(), [
-        { ...member, kind: 'member', text: describe(next), reason, author_id: caller.id },
-      ])
-      const whose = { classId: inClass.id, user: member.user_id }
-      await factsChanged(db, whose)
-      await queueScores(school, db, whose)
-    }
-    if (isPreview) return previewForLearner(school, inClass.id, member.user_id, record)
-    await school.db.transaction().execute(record)
-    await grantExtraTime(school, member)
+    const accommodation = isDeepStrictEqual(next, NO_ACCOMMODATION) ? null : JSON.stringify(next)
+    await db
+      .updateTable('members')
+      .set({ accommodation })
+      .where((is) => is.and(member))
+      .execute()
+    await recordEvents(db, school.now(), [
+      { ...member, kind: 'member', text: describe(next), reason, author_id: caller.id },
+    ])
+    const whose = { classId: inClass.id, user: member.user_id }
+    await factsChanged(db, whose)
+    await queueScores(school, db, whose)
   },
+  conclude: listMovedDeadlines,
 })

@@ -1,14 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
-import type { LearnerEffect } from '../../contract/school-scheme.ts'
 import type { Decision, LearnerInLesson } from '../../contract/school-teach.ts'
 import { rescalePoints } from '../../grading/best-attempt.ts'
-import { lockMember } from '../classes/learners.ts'
+import { action } from '../actions/action.ts'
+import { listMovedDeadlines } from '../actions/conclusions.ts'
 import type { Db } from '../database/tables.ts'
-import { grantExtraTime } from '../exams/extra-time.ts'
 import { rescheduleExtraAttempts } from '../grades/attempt-limit.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { previewForLearner } from '../grades/effects.ts'
 import { loadExplainedStanding, type ExplainedStanding } from '../grades/standings.ts'
 import { toNullableDate, extraMinutesField, reasonField, textField, timeField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
@@ -21,18 +19,16 @@ const BONUS = 'Give from 0 to 1000 bonus points.'
 
 /** What is left out stays as it is. With `follows`, it is refused if somebody has made another decision since. */
 const decisionSchema = z.object({
-  extension: timeField,
-  points: z.nullable(z.number().check(z.minimum(0, 'Points cannot be negative.'))),
-  late: z.nullable(z.boolean()),
-  excused: z.boolean(),
-  comment: textField('comment', 5000),
+  extension: z.optional(timeField),
+  points: z.optional(z.nullable(z.number().check(z.minimum(0, 'Points cannot be negative.')))),
+  late: z.optional(z.nullable(z.boolean())),
+  excused: z.optional(z.boolean()),
+  comment: z.optional(textField('comment', 5000)),
   extraAttempts: z.optional(z.int(ATTEMPTS).check(z.minimum(0, ATTEMPTS), z.maximum(1000, ATTEMPTS))),
   extraMinutes: z.optional(extraMinutesField),
   bonus: z.optional(z.number().check(z.minimum(0, BONUS), z.maximum(1000, BONUS))),
   /** An extra attempt goes to work that was handed in beyond the limit, and not to the next hand-in. */
   countsEarlierWork: z._default(z.boolean(), false),
-  /** Nothing is saved, and the response says what would happen. */
-  isPreview: z._default(z.boolean(), false),
   follows: z.optional(z.int()),
   reason: reasonField,
 })
@@ -74,8 +70,7 @@ async function recordDecision(
   lesson: string,
 ): Promise<void> {
   const { school, inClass } = call
-  const { follows, reason, countsEarlierWork, isPreview: _isPreview, ...given } = call.body
-  await lockMember(db, inClass.id, user)
+  const { follows, reason, countsEarlierWork, ...given } = call.body
   const explained = await loadExplainedStanding({ ...school, db }, inClass.id, user, lesson)
   const { pointsMax } = explained.standing
   if ((given.points ?? 0) > pointsMax)
@@ -117,19 +112,14 @@ export const DECISION_ROUTES = [
       }
     },
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/members/:user/lessons/:part/:name',
     access: 'staff',
+    what: 'decision',
     body: decisionSchema,
-    async handle(call): Promise<LearnerEffect | undefined> {
-      const { school, inClass, body } = call
-      const [user, lesson] = [(await requireLearnerParam(call)).id, requireSyllabusEntryParam(call).id]
-      const decide = (db: Db) => recordDecision(call, db, user, lesson)
-      if (body.isPreview) return previewForLearner(school, inClass.id, user, decide)
-      await school.db.transaction().execute(decide)
-      await grantExtraTime(school, { class_id: inClass.id, user_id: user })
-      return undefined
-    },
+    act: async (call, db) =>
+      recordDecision(call, db, (await requireLearnerParam(call)).id, requireSyllabusEntryParam(call).id),
+    conclude: listMovedDeadlines,
   }),
 ]

@@ -17,15 +17,17 @@ const share = z.number().check(z.minimum(0, SHARES), z.maximum(1, SHARES))
 const ATTEMPTS = 'Allow from 1 to 1000 attempts, or leave the field empty.'
 
 /** What is left out stays as it is. */
-const policySchema = z.object({
-  opens: z.optional(timeField),
-  due: timeField,
-  timeZone: z.optional(timeZoneField),
-  late: share,
-  penaltyPerDay: share,
-  attempts: z.nullable(z.int(ATTEMPTS).check(z.minimum(1, ATTEMPTS), z.maximum(1000, ATTEMPTS))),
-  extraMinutes: z.optional(extraMinutesField),
-})
+const policySchema = z.partial(
+  z.object({
+    opens: timeField,
+    due: timeField,
+    timeZone: timeZoneField,
+    late: share,
+    penaltyPerDay: share,
+    attempts: z.nullable(z.int(ATTEMPTS).check(z.minimum(1, ATTEMPTS), z.maximum(1000, ATTEMPTS))),
+    extraMinutes: extraMinutesField,
+  }),
+)
 
 /** A null `policy` goes back to grading.yaml. With `follows`, it is refused if somebody has made another change since. */
 export interface PolicyChange {

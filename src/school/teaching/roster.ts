@@ -64,7 +64,10 @@ export const ROSTER_ROUTES = [
       base64: z.string(),
       read: z.optional(z.object({ studentNumber: column, email: column })),
     }),
-    async act({ school, inClass: { id: class_id }, caller, body }, db): Promise<RosterImport> {
+    async act(
+      { school, inClass: { id: class_id }, caller, body },
+      db,
+    ): Promise<Omit<RosterImport, 'learners' | 'action'>> {
       const { people, ...read } = await readRoster(body.name, Buffer.from(body.base64, 'base64'), body.read).catch(
         (error: unknown) => {
           throw error instanceof UsageError ? new HttpError(422, error.message) : error

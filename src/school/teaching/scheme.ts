@@ -2,14 +2,13 @@ import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import { COUNTS, MAX_DROPPED, MAX_WEIGHT, RELEASES, type LessonScheme } from '../../contract/scheme.ts'
 import { isDefenceId } from '../../contract/school-defences.ts'
-import type { ClassEffect, ClassScheme, SchemeChange } from '../../contract/school-scheme.ts'
+import type { ClassScheme, SchemeChange } from '../../contract/school-scheme.ts'
 import { plural } from '../../lib/plural.ts'
-import { lockClass } from '../classes/roster.ts'
+import { action } from '../actions/action.ts'
 import type { Db } from '../database/tables.ts'
 import { factsChanged } from '../grades/changes.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { loadClassRules } from '../grades/class-policies.ts'
-import { previewForClass } from '../grades/effects.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
 import { isHeld } from '../grades/release.ts'
 import { awaitsMarks, hasOutdatedMark, loadDropLowest } from '../grades/totals.ts'
@@ -37,7 +36,6 @@ const changeSchema = z.object({
     ),
   ),
   reason: reasonField,
-  isPreview: z._default(z.boolean(), false),
 })
 
 const SENTENCES: { [Key in keyof LessonScheme]: (value: LessonScheme[Key]) => string } = {
@@ -67,7 +65,6 @@ async function recordScheme(
   { dropLowest, lessons = {} }: SchemeChange,
   reason: string,
 ): Promise<void> {
-  await lockClass(db, class_id)
   const [rulesFor, events] = [await loadClassRules(db, class_id), [] as ClassEvent[]]
   const event = { class_id, kind: 'class', author_id: caller.id, reason } as const
   for (const [lesson, change] of Object.entries(lessons)) {
@@ -92,18 +89,6 @@ async function recordScheme(
   }
   await recordEvents(db, school.now(), events)
   if (events.length > 0) await queueScores(school, db, { classId: class_id, lesson: TOTAL })
-}
-
-async function preview({ school, inClass }: Call<'instructor'>, change: SchemeChange): Promise<ClassEffect> {
-  const dropLowest = await loadDropLowest(school, inClass.id)
-  const isUncounted = (lesson: string): boolean => school.syllabus.get(lesson)!.countsFor === 'nobody'
-  return previewForClass(
-    await computeClassGrades(school.db, inClass.id, school.syllabus.values()),
-    (own) =>
-      change.lessons?.[own.lesson] && !isUncounted(own.lesson) ? { ...own, ...change.lessons[own.lesson] } : own,
-    [dropLowest, change.dropLowest ?? dropLowest],
-    school.now(),
-  )
 }
 
 function refuseNonsense({ school }: Call<'instructor'>, { lessons = {} }: SchemeChange): void {
@@ -144,16 +129,16 @@ export const SCHEME_ROUTES = [
       }
     },
   }),
-  route({
+  action({
     method: 'PUT',
     path: '/api/classes/:class/scheme',
     access: 'instructor',
+    what: 'change of the scheme',
     body: changeSchema,
-    async handle(call): Promise<ClassEffect | void> {
+    act(call, db) {
       const change = call.body as SchemeChange
       refuseNonsense(call, change)
-      if (call.body.isPreview) return preview(call, change)
-      await call.school.db.transaction().execute((db) => recordScheme(call, db, change, call.body.reason))
+      return recordScheme(call, db, change, call.body.reason)
     },
   }),
 ]

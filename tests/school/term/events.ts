@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
-import type { Regrade } from '../../../src/contract/school-teach.ts'
+import type { Regrade, RegradeEffect } from '../../../src/contract/school-teach.ts'
 import { NO_REPORT } from '../../../src/contract/sitting.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import type { Person } from '../fixture.ts'
@@ -194,14 +194,17 @@ export async function regradeLesson(term: Term, lesson: Lesson, isAbandoned: boo
   await term.json(term.owner, 'PUT', address)
   if (term.dice.chance(0.2)) await term.start()
   await term.gradeAll()
-  const preview = await term.json<Regrade>(term.owner, 'GET', address)
+  const { id } = await term.json<Regrade>(term.owner, 'GET', address)
   if (isAbandoned) return term.json(term.owner, 'DELETE', address)
+  const preview = await term.json<RegradeEffect>(term.owner, 'POST', `${address}/application`, { id, isPreview: true })
   const before = gradesOf([term.section])
   for (const one of term.section.students.flatMap(({ work }) => work[lesson.key] ?? [])) {
     const result = resultOf(lesson, one.quality)
     if (result !== 'no grade') Object.assign(one, { result, isFree: one.isFree || one.result === 'no grade' })
   }
-  const previewed = preview.changes.map(({ learner }) => `${term.path} ${learner.name} ${lesson.key}`)
+  const previewed = preview.learners
+    .filter(({ lessons }) => lessons.some((one) => one.before?.points !== one.after?.points))
+    .map(({ learner }) => `${term.path} ${learner.name} ${lesson.key}`)
   expect(previewed.sort()).toEqual(changedSince(before, gradesOf([term.section])))
   const overtaken = term.members.flatMap((student) => {
     const decided = student.decided[lesson.key]
@@ -217,7 +220,7 @@ export async function regradeLesson(term: Term, lesson: Lesson, isAbandoned: boo
   const freed = overtaken.filter(() => term.dice.chance(0.8)).map(({ student }) => student)
   for (const { decided } of freed) Object.assign(decided[lesson.key]!, { points: null, at: term.time })
   const removesPointsOf = freed.map(({ account }) => account.id)
-  await term.json(term.owner, 'POST', `${address}/application`, { id: preview.id, removesPointsOf })
+  await term.json(term.owner, 'POST', `${address}/application`, { id, removesPointsOf })
 }
 
 export const changeCourse: Event = async (term) => {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
+import type { Effect } from '../../../src/contract/school-actions.ts'
 import type { MarkingList, OwnFeedback, WorkToMark } from '../../../src/contract/school-marking.ts'
-import type { ClassEffect } from '../../../src/contract/school-scheme.ts'
 import type { LearnerInLesson } from '../../../src/contract/school-teach.ts'
 import { bestOf, gradeOf, isExam, type Lesson } from './model.ts'
 import { expectClassEffect } from './previews.ts'
@@ -28,10 +28,11 @@ export async function changeRubric(term: Term, lesson: Lesson, rubric: Lesson['r
     [term.owner, 'PUT', `${term.path}/rubrics/${lesson.id}`] as const,
     { rubric, follows: revision },
   ]
-  const effect = await term.json<ClassEffect>(...request, { ...body, isPreview: true })
+  const effect = await term.json<Effect>(...request, { ...body, isPreview: true })
   const earlier = term.members.map((student) => gradeOf(student, lesson).points)
   expectClassEffect(term, effect, () => (lesson.rubric = rubric))
-  expect(effect.changedGrades).toBe(
+  const grades = effect.learners.flatMap(({ lessons }) => lessons)
+  expect(grades.filter(({ before, after }) => before?.points !== after?.points).length).toBe(
     term.members.filter((student, i) => gradeOf(student, lesson).points !== earlier[i]).length,
   )
   await term.json(...request, body)

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'vitest'
-import type { ClassEffect, WithdrawalEffects } from '../../../src/contract/school-scheme.ts'
+import type { Effect } from '../../../src/contract/school-actions.ts'
 import { gradeOf, isExam, schemeOf, takesWork, type Lesson, type Scheme } from './model.ts'
 import { expectClassEffect } from './previews.ts'
 import type { Student } from './section.ts'
@@ -24,7 +24,7 @@ export async function changeScheme(
     [term.owner, 'PUT', `${term.path}/scheme`] as const,
     { dropLowest, lessons: { [lesson.id]: change } },
   ]
-  expectClassEffect(term, await term.json<ClassEffect>(...request, { ...body, isPreview: true }), () => {
+  expectClassEffect(term, await term.json<Effect>(...request, { ...body, isPreview: true }), () => {
     const next = { ...schemeOf(lesson), ...change }
     if (!isDeepStrictEqual(next, schemeOf(lesson))) lesson.ownScheme = next
     term.section.dropLowest = dropLowest
@@ -48,9 +48,9 @@ export const WITHDRAWALS = ['those-with-a-grade', 'everybody', 'nobody'] as cons
 
 export async function withdraw(term: Term, lesson: Lesson, countsFor: (typeof WITHDRAWALS)[number]): Promise<void> {
   const [address, was] = [`${term.path}/lessons/${lesson.id}/withdrawal`, lesson.withdrawn]
-  const effects = await term.json<WithdrawalEffects>(term.owner, 'GET', address)
   for (const choice of WITHDRAWALS) {
-    expectClassEffect(term, effects[choice], () => (lesson.withdrawn = choice))
+    const effect = await term.json<Effect>(term.owner, 'PUT', address, { countsFor: choice, isPreview: true })
+    expectClassEffect(term, effect, () => (lesson.withdrawn = choice))
     lesson.withdrawn = was
   }
   lesson.withdrawn = countsFor

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
-import type { MoveEffect } from '../../../src/contract/school-sections.ts'
+import type { Effect } from '../../../src/contract/school-actions.ts'
 import { moveRecords, translateMarks } from './model-move.ts'
 import { totalOf } from './model-total.ts'
 import { gradeOf, noRecords } from './model.ts'
@@ -18,15 +18,24 @@ export async function move(term: Term, student: Student): Promise<void> {
   const { other, time } = term
   const [arrival, here] = [inOtherSection(term, student), totalOf(student, term)]
   const request = [term.owner, 'PUT', `${term.path}/members/${student.account.id}/class`] as const
-  const effect = await term.json<MoveEffect>(...request, { to: idOf(other), isPreview: true })
+  const { learners } = await term.json<Effect>(...request, { to: idOf(other), isPreview: true })
+  const own = learners.filter(({ learner }) => learner.id === student.account.id)
+  const [left, came] = [term, other].map((section) => own.find(({ classId }) => classId === idOf(section)))
+  const wasMember = student.place === 'member'
+  const earlier = other.lessons.map((lesson) => gradeOf(arrival, lesson).points)
+  const totalThere = totalOf(arrival, { section: other, time })
   // Whoever was moved away took their standing extension with them.
   if (arrival.place === 'moved') arrival.standing = noRecords().standing
   translateMarks(student, term.lessons, other.lessons)
   moveRecords(student, arrival, time)
   ;[student.place, arrival.place, student.account.home] = ['moved', 'member', other.name]
-  expect(effect, 'the preview').toMatchObject({ here, there: totalOf(arrival, { section: other, time }) })
+  expect(left?.total, 'the preview').toEqual(wasMember ? { before: here, after: null } : undefined)
+  expect(came?.total.after ?? totalThere, 'the preview').toEqual(totalOf(arrival, { section: other, time }))
   expect(
-    other.lessons.map(({ id }) => effect.lessons.find(({ there }) => there.lesson === id)?.there.points ?? null),
+    other.lessons.map(({ id }, i) => {
+      const listed = came?.lessons.find(({ lesson }) => lesson === id)
+      return listed ? (listed.after?.points ?? null) : came?.total.before === null ? null : earlier[i]
+    }),
     'the preview',
   ).toEqual(other.lessons.map((lesson) => gradeOf(arrival, lesson).points))
   await term.json(...request, { to: idOf(other) })

@@ -53,6 +53,7 @@ export function Room({ roll, onChange, onEdit }: Props & { onEdit(this: void): v
                 opener="Cancel…"
                 title="Cancel this defence?"
                 button="Cancel the defence"
+                preview={() => ['DELETE', path]}
                 onConfirm={() => school.request('DELETE', path).then(onChange)}
               >
                 Its column leaves the gradebook, and the challenges that were drawn are discarded.

@@ -11,6 +11,7 @@ import exams from '../exams/exams.module.css'
 import { Field, Form } from '../parts.tsx'
 import { closeDialog } from '../teach/close-dialog.ts'
 import { Select } from '../teach/controls.tsx'
+import { FormEffect, type ActionRequest } from '../teach/effects/FormEffect.tsx'
 import { fromField, TIME_FIELD, TIME_ZONE, toField } from '../teach/times.ts'
 import { useClass } from '../teach/use-class.ts'
 import { useSchool } from '../use-school.ts'
@@ -36,13 +37,18 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
       !cards.find(({ id }) => id === lesson)?.isSitting &&
       !overview.lessons.some((other) => other.lesson === toDefenceId(lesson)),
   )
-  async function save({ lesson = '', minutes, challenges, opens, due }: Record<string, string>) {
-    if (due !== toField(roll?.due ?? null) && hasPassed(fromField(due)))
-      throw new Error('That deadline has passed, so whoever has not sat the defence would get 0. Choose a later one.')
-    await school.request('PUT', defencePath(classId, roll?.lesson ?? toDefenceId(lesson)), {
+  const requestOf = ({ lesson = '', minutes, challenges, opens, due }: Record<string, string>): ActionRequest => [
+    'PUT',
+    defencePath(classId, roll?.lesson ?? toDefenceId(lesson)),
+    {
       ...{ minutes: Number(minutes), challenges: Number(challenges) },
       ...{ opens: fromField(opens), due: fromField(due), timeZone: TIME_ZONE },
-    })
+    },
+  ]
+  async function save(values: Record<string, string>) {
+    if (values['due'] !== toField(roll?.due ?? null) && hasPassed(fromField(values['due'])))
+      throw new Error('That deadline has passed, so whoever has not sat the defence would get 0. Choose a later one.')
+    await school.request(...requestOf(values))
     onChange()
     closeDialog(onClose)
   }
@@ -90,6 +96,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
             <Field label="Deadline (optional)" name="due" {...TIME_FIELD} defaultValue={toField(roll?.due ?? null)} />
             <p className={exams.faint}>After the deadline, whoever has not sat the defence has 0 in their total.</p>
           </div>
+          <FormEffect requestOf={requestOf} />
         </Form>
       </div>
     </Dialog>

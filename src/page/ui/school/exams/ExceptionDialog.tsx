@@ -1,11 +1,10 @@
 import { isDefenceId } from '../../../../contract/school-defences.ts'
 import { REOPENED_HOURS, type Candidate, type ExamRoll } from '../../../../contract/school-exams.ts'
-import type { ClassPolicies, Decision, LearnerInLesson } from '../../../../contract/school-teach.ts'
 import { MINUTE } from '../../../../course/sitting/plan.ts'
 import { plural } from '../../../../lib/plural.ts'
-import type { SchoolClient } from '../../../stores/school/client.ts'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Field, Form } from '../parts.tsx'
+import { FormEffect, type ActionRequest } from '../teach/effects/FormEffect.tsx'
 import { useSchool } from '../use-school.ts'
 import styles from './exams.module.css'
 import { formatCandidateName } from './exam-text.ts'
@@ -22,7 +21,7 @@ interface Question {
   explanation: string
   field: { label: string; defaultValue: number; min: number; max: number }
   button: string
-  save(value: number, reason: string): Promise<void>
+  requestOf(value: number, reason: string): ActionRequest
 }
 
 const MINUTES = { min: 0, max: 600 }
@@ -37,7 +36,7 @@ const DEFENCE: typeof EXAM = {
   reopening: 'with a supervisor’s code. The answers that they have given stay final.',
 }
 
-function questionFor(exception: Exception, roll: Roll, inClass: string, school: SchoolClient): Question {
+function questionFor(exception: Exception, roll: Roll, inClass: string): Question {
   const { lesson } = roll
   const kind = isDefenceId(lesson) ? DEFENCE : EXAM
   const aboutTime = `${kind.time} A lower figure shortens no running sitting.`
@@ -47,20 +46,10 @@ function questionFor(exception: Exception, roll: Roll, inClass: string, school: 
       explanation: `Every candidate gets this on top of their own extra time. ${aboutTime}`,
       field: { label: 'Extra minutes in total', defaultValue: roll.extraMinutes, ...MINUTES },
       button: 'Save',
-      async save(extraMinutes, reason) {
-        const { revision: follows, ...policy } = (await school.request<ClassPolicies>('GET', `${inClass}/policies`))[
-          lesson
-        ]!
-        const changes = [{ lesson, policy: { ...policy, extraMinutes }, follows }]
-        await school.request('PUT', `${inClass}/policies`, { changes, reason })
-      },
+      requestOf: (extraMinutes, reason) => ['PUT', `${inClass}/policies/${lesson}`, { extraMinutes, reason }],
     }
   const { candidate } = exception
-  const decide = async (change: Partial<Decision>, reason: string): Promise<void> => {
-    const path = `${inClass}/members/${candidate.id}/lessons/${lesson}`
-    const { decision, revision: follows } = await school.request<LearnerInLesson>('GET', path)
-    await school.request('PUT', path, { ...decision, ...change, follows, reason })
-  }
+  const decision = `${inClass}/members/${candidate.id}/lessons/${lesson}`
   switch (exception.kind) {
     case 'time':
       return {
@@ -68,7 +57,7 @@ function questionFor(exception: Exception, roll: Roll, inClass: string, school: 
         explanation: `They get this on top of any extra time for all. ${aboutTime}`,
         field: { label: 'Extra minutes in total', defaultValue: candidate.extraMinutes, ...MINUTES },
         button: 'Save',
-        save: (extraMinutes, reason) => decide({ extraMinutes }, reason),
+        requestOf: (extraMinutes, reason) => ['PUT', decision, { extraMinutes, reason }],
       }
     case 'attempts':
       return {
@@ -78,7 +67,7 @@ function questionFor(exception: Exception, roll: Roll, inClass: string, school: 
           `${plural(candidate.extraAttempts, 'extra attempt')} so far. The best sitting counts.`,
         field: { label: 'Extra attempts in total', defaultValue: candidate.extraAttempts + 1, min: 0, max: 1000 },
         button: 'Save',
-        save: (extraAttempts, reason) => decide({ extraAttempts }, reason),
+        requestOf: (extraAttempts, reason) => ['PUT', decision, { extraAttempts, reason }],
       }
     case 'reopen': {
       const { id, left } = candidate.sittings[0]!
@@ -90,8 +79,7 @@ function questionFor(exception: Exception, roll: Roll, inClass: string, school: 
           `${kind.reopening} It stays one attempt, and the better result counts.`,
         field: { label: 'Minutes allowed', defaultValue: Math.max(1, unused), ...MINUTES, min: 1 },
         button: 'Reopen',
-        save: (minutes, reason) =>
-          school.request('POST', `${inClass}/${kind.sittings}/${id}/reopenings`, { minutes, reason }),
+        requestOf: (minutes, reason) => ['POST', `${inClass}/${kind.sittings}/${id}/reopenings`, { minutes, reason }],
       }
     }
   }
@@ -106,14 +94,11 @@ interface Props {
 }
 
 export function ExceptionDialog({ classId, roll, exception, onChange, onClose }: Props) {
-  const { title, explanation, field, button, save } = questionFor(
-    exception,
-    roll,
-    `/api/classes/${classId}`,
-    useSchool(),
-  )
-  const submit = async ({ value, reason = '' }: Record<string, string>) => {
-    await save(Number(value), reason)
+  const school = useSchool()
+  const { title, explanation, field, button, ...question } = questionFor(exception, roll, `/api/classes/${classId}`)
+  const requestOf = ({ value, reason = '' }: Record<string, string>) => question.requestOf(Number(value), reason)
+  const submit = async (values: Record<string, string>) => {
+    await school.request(...requestOf(values))
     onChange()
     onClose()
   }
@@ -126,6 +111,7 @@ export function ExceptionDialog({ classId, roll, exception, onChange, onClose }:
             <Field {...field} name="value" type="number" required autoFocus />
             <Field label="Reason, for the class’s history" name="reason" required maxLength={500} />
           </div>
+          <FormEffect requestOf={requestOf} />
         </Form>
       </div>
     </Dialog>

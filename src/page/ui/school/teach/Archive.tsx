@@ -1,16 +1,17 @@
-import { Form } from '../parts.tsx'
 import { useIsArchived, useSchool } from '../use-school.ts'
+import { Confirm } from './Confirm.tsx'
 import { Card } from './controls.tsx'
 import styles from './teach.module.css'
 import { useClass } from './use-class.ts'
 
-/** [SC125] It asks for no confirmation, because the same button undoes it. */
+/** [SC125] */
 export function Archive() {
   const school = useSchool()
   const { id, path, reload } = useClass()
   const isArchived = useIsArchived(id)
+  const request = ['PUT', `${path}/archive`, { isArchived: !isArchived }] as const
   const toggle = async () => {
-    await school.request('PUT', `${path}/archive`, { isArchived: !isArchived })
+    await school.request(...request)
     await school.refresh()
     reload()
   }
@@ -21,7 +22,17 @@ export function Archive() {
         grades, downloads and certificates stay, and it can still be copied. Results that are held back stay hidden, so
         finish marking and release them first. You can bring the class back at any time.
       </p>
-      <Form button={isArchived ? 'Bring the class back' : 'Archive the class'} onSubmit={toggle} />
+      <div>
+        <Confirm
+          opener={isArchived ? 'Bring the class back' : 'Archive the class'}
+          title={isArchived ? 'Bring the class back?' : 'Archive the class?'}
+          button={isArchived ? 'Bring it back' : 'Archive it'}
+          preview={() => request}
+          onConfirm={toggle}
+        >
+          {isArchived ? 'Learners can join and hand in again.' : 'Nothing in it can change until you bring it back.'}
+        </Confirm>
+      </div>
     </Card>
   )
 }

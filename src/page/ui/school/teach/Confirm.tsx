@@ -3,6 +3,7 @@ import { Dialog } from '../../design/Dialog.tsx'
 import { Button } from '../../design/index.ts'
 import { Form } from '../parts.tsx'
 import { closeDialog } from './close-dialog.ts'
+import { FormEffect, type RequestOf } from './effects/FormEffect.tsx'
 import styles from './teach.module.css'
 
 interface ConfirmProps {
@@ -13,12 +14,14 @@ interface ConfirmProps {
   button: string
   onConfirm(values: Record<string, string>): Promise<unknown>
   fields?: ReactNode
+  /** For an action, whose effect it then shows. */
+  preview?: RequestOf
   /** Says what will happen. */
   children: ReactNode
 }
 
-/** A button for something that cannot simply be undone. */
-export function Confirm({ opener, label, title, button, onConfirm, fields, children }: ConfirmProps) {
+/** A button that says what will happen, and asks first. */
+export function Confirm({ opener, label, title, button, onConfirm, fields, preview, children }: ConfirmProps) {
   const [isOpen, setOpen] = useState(false)
   return (
     <>
@@ -35,6 +38,7 @@ export function Confirm({ opener, label, title, button, onConfirm, fields, child
               onSubmit={(values) => onConfirm(values).then(() => closeDialog(() => setOpen(false)))}
             >
               {fields}
+              {preview && <FormEffect requestOf={preview} />}
             </Form>
           </div>
         </Dialog>

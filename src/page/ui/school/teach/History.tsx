@@ -1,8 +1,10 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { HISTORY_PAGE_SIZE, type HistoryEntry, type Roster } from '../../../../contract/school-teach.ts'
-import { Badge } from '../../design/index.ts'
+import { Badge, classes } from '../../design/index.ts'
 import { Problem } from '../parts.tsx'
 import { useResource } from '../use-resource.ts'
+import { useSchool } from '../use-school.ts'
+import { UndoButton } from './UndoButton.tsx'
 import { Loading, Pager, Select, Stale } from './controls.tsx'
 import styles from './History.module.css'
 import common from './teach.module.css'
@@ -37,7 +39,7 @@ function textOf(entry: HistoryEntry): string {
 export function ClassHistory() {
   const { id, path, overview } = useClass()
   const [sought, setSought] = useView(id, 'history')
-  const { data: roster, problem } = useResource<Roster>(`${path}/members`)
+  const { data: roster, problem, reload } = useResource<Roster>(`${path}/members`)
   return (
     <>
       <div className={common.row}>
@@ -68,23 +70,32 @@ export function ClassHistory() {
         {sought.user === '' && <p className={common.aside}>Choose a learner to see their submissions too.</p>}
       </div>
       <Problem text={problem} />
-      <History key={sought.user + sought.lesson} {...sought} />
+      <History key={sought.user + sought.lesson} {...sought} onUndone={reload} />
     </>
   )
 }
 
 /** `user` and `lesson` are '' for all. */
-export function History({ user, lesson }: View['history']) {
+export function History({ user, lesson, onUndone }: View['history'] & { onUndone(): void }) {
+  const own = useClass()
+  const school = useSchool()
+  const list = useRef<HTMLOListElement>(null)
   const titleOf = useLessonTitle()
   const [from, setFrom] = useState(0)
   const query = new URLSearchParams({ user, lesson, from: String(from) })
-  const { data: entries, problem } = useResource<HistoryEntry[]>(`${useClass().path}/history?${query}`)
+  const { data: entries, problem, reload } = useResource<HistoryEntry[]>(`${own.path}/history?${query}`)
+  const follow = async () => {
+    for (const again of [reload, own.reload, onUndone]) again()
+    // The button that had the focus is about to go.
+    list.current?.focus()
+    await school.refresh()
+  }
   if (entries === undefined) return <Loading what="the history" problem={problem} />
   if (entries.length === 0 && from === 0) return <p className={common.soft}>Nothing has been recorded yet.</p>
   return (
     <>
       <Stale problem={problem} />
-      <ol className={styles.history}>
+      <ol ref={list} className={styles.history} tabIndex={-1} aria-label="Entries">
         {entries.map((entry, i) => (
           <li key={i}>
             <p className={styles.when}>
@@ -94,10 +105,19 @@ export function History({ user, lesson }: View['history']) {
               <p>
                 <Badge>{KINDS[entry.kind]}</Badge> {user === '' && entry.learner && <b>{entry.learner.name}: </b>}
                 {lesson === '' && entry.lesson && <b>{titleOf(entry.lesson)}: </b>}
-                <span>{textOf(entry)}</span>
+                <span className={classes(entry.action?.isUndone && styles.undone)}>{textOf(entry)}</span>
+                {entry.action?.isUndone && (
+                  <>
+                    {' '}
+                    <Badge meaning="degraded">Undone</Badge>
+                  </>
+                )}
               </p>
               {entry.reason !== '' && <p className={common.soft}>Reason: {entry.reason}</p>}
             </div>
+            {entry.action?.canUndo && entries.find(({ action }) => action?.id === entry.action!.id) === entry && (
+              <UndoButton action={entry.action.id} text={textOf(entry)} onUndone={follow} />
+            )}
           </li>
         ))}
       </ol>

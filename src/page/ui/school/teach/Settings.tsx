@@ -7,6 +7,7 @@ import { useSchool } from '../use-school.ts'
 import { classAddress } from './addresses.ts'
 import { Archive } from './Archive.tsx'
 import { Card, Loading, Stale, Tick } from './controls.tsx'
+import { FormEffect, type ActionRequest } from './effects/FormEffect.tsx'
 import styles from './teach.module.css'
 import { TIME_ZONE } from './times.ts'
 import { useClass } from './use-class.ts'
@@ -37,17 +38,20 @@ export function Settings() {
   const school = useSchool()
   const { path, isInstructor, canEdit } = useClass()
   const { data: roster, problem, reload } = useResource<Roster>(`${path}/members`)
-  const [isSaved, setSaved] = useState(false)
+  const [state, setState] = useState<'loaded' | 'edited' | 'saved'>('loaded')
   if (roster === undefined) return <Loading what="the settings" problem={problem} />
-  const save = async (values: Record<string, string>) => {
+  const requestOf = (values: Record<string, string>): ActionRequest => {
     const switches = Object.fromEntries(SWITCHES.map(({ name }) => [name, name in values]))
-    await school.request('PUT', path, { name: values['name'], ...switches })
+    return ['PUT', path, { name: values['name'], ...switches }]
+  }
+  const save = async (values: Record<string, string>) => {
+    await school.request(...requestOf(values))
     await school.refresh()
-    setSaved(true)
+    setState('saved')
     reload()
   }
   const fields = (
-    <fieldset className={styles.fieldset} disabled={!canEdit} onChange={() => setSaved(false)}>
+    <fieldset className={styles.fieldset} disabled={!canEdit} onChange={() => setState('edited')}>
       <Field label="Name of the class" name="name" required defaultValue={roster.name} />
       {SWITCHES.map((one) => (
         <Tick key={one.name} {...one} defaultChecked={roster[one.name]} />
@@ -61,11 +65,12 @@ export function Settings() {
         {canEdit ? (
           <Form button="Save" isPrimary onSubmit={save}>
             {fields}
+            {state === 'edited' && <FormEffect requestOf={requestOf} />}
           </Form>
         ) : (
           fields
         )}
-        {isSaved && <p role="status">Saved.</p>}
+        {state === 'saved' && <p role="status">Saved.</p>}
       </Card>
       {isInstructor && (
         <div className={styles.stack}>

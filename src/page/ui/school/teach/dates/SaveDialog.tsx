@@ -5,7 +5,9 @@ import { Dialog } from '../../../design/Dialog.tsx'
 import { Badge, classes } from '../../../design/index.ts'
 import { Form } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
-import { ReasonField, Warning } from '../controls.tsx'
+import { ReasonField } from '../controls.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
+import { usePreview } from '../effects/use-preview.ts'
 import styles from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { useView } from '../view.ts'
@@ -26,21 +28,20 @@ export function SaveDialog({ policies, onConflict, onSaved, onClose }: SaveDialo
   const school = useSchool()
   const { id, path, overview } = useClass()
   const [edits] = useView(id, 'edits')
-  const changes = overview.lessons.flatMap(({ lesson, title, grades }) => {
+  const changes = overview.lessons.flatMap(({ lesson, title }) => {
     const [edit, before] = [edits[lesson], policies[lesson]]
     if (edit === undefined || before === undefined) return []
     const policy = edit.typed && applyPolicyEdit(before, edit.typed)
-    return [{ lesson, title, before, policy, isOvertaken: edit.follows !== before.revision, graded: grades.count }]
+    return [{ lesson, title, before, policy, isOvertaken: edit.follows !== before.revision }]
   })
-  const graded = changes.reduce((sum, change) => sum + change.graded, 0)
-  const save = ({ reason }: Record<string, string>) => {
-    const sent = changes.map(({ lesson, policy, before }) => ({ lesson, policy, follows: before.revision }))
-    return school.request('PUT', `${path}/policies`, { changes: sent, reason }).then(onSaved, (error: unknown) => {
+  const sent = changes.map(({ lesson, policy, before }) => ({ lesson, policy, follows: before.revision }))
+  const preview = usePreview(`${path}/policies`, { changes: sent })
+  const save = ({ reason }: Record<string, string>) =>
+    school.request('PUT', `${path}/policies`, { changes: sent, reason }).then(onSaved, (error: unknown) => {
       if (!(error instanceof SchoolError && error.status === 409)) throw error
       onConflict()
       throw new Error(CONFLICT)
     })
-  }
   return (
     <Dialog title={`Save the rules of ${plural(changes.length, 'lesson')}?`} size="md" isOpen onClose={onClose}>
       <div className={styles.stack}>
@@ -59,9 +60,7 @@ export function SaveDialog({ policies, onConflict, onSaved, onClose }: SaveDialo
               ))}
           </ul>
         </div>
-        {graded > 0 && (
-          <Warning>The rules also apply to work that was handed in already: {plural(graded, 'grade')} so far.</Warning>
-        )}
+        <ShownEffect {...preview} />
         <Form button="Save" isPrimary onSubmit={save}>
           <ReasonField />
         </Form>

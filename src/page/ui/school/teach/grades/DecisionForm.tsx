@@ -1,11 +1,10 @@
 import { useState, type ChangeEvent } from 'react'
-import type { LearnerEffect } from '../../../../../contract/school-scheme.ts'
 import { LATEST_RUN, type Decision, type LearnerInLesson } from '../../../../../contract/school-teach.ts'
 import { SchoolError } from '../../../../stores/school/client.ts'
 import { Field, Form } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { ReasonField, Select, Tick } from '../controls.tsx'
-import { EffectOnLearner } from '../effects/Effects.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
 import { usePreview } from '../effects/use-preview.ts'
 import styles from '../teach.module.css'
 import { fromField, TIME_FIELD, TIME_ZONE, timeText, toField } from '../times.ts'
@@ -73,7 +72,8 @@ export function DecisionForm({
   const [countsEarlierWork, setCountsEarlierWork] = useState(false)
   const { comment: _comment, ...changes } = changesOf(typed)
   const next = { ...decision, ...changes, countsEarlierWork }
-  const preview = usePreview<LearnerEffect>(path, Object.keys(changes).length > 0 || countsEarlierWork ? next : null)
+  const isEdited = Object.keys(changes).length > 0 || countsEarlierWork
+  const preview = usePreview(path, isEdited ? next : null)
   const handIns = works.filter(({ id }) => id !== LATEST_RUN).length
   const hasSurplus = next.extraAttempts > 0 && handIns > (standing.attemptsAllowed ?? Infinity) - decision.extraAttempts
   const save = ({ reason }: Record<string, string>) =>
@@ -133,7 +133,7 @@ export function DecisionForm({
           onChange={({ target }) => setCountsEarlierWork(target.checked)}
         />
       )}
-      <EffectOnLearner {...preview} />
+      {isEdited && <ShownEffect {...preview} />}
       <ReasonField />
     </Form>
   )

@@ -42,7 +42,7 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
     closeDialog(onClose)
     show('marking', { marking: { lesson, learner: learner.id } })
   }
-  const answered = () => {
+  const changed = () => {
     reload()
     onChange()
   }
@@ -52,7 +52,7 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
     const text = (open && answers[open.id]) ?? ''
     if (text.trim() !== '')
       await school.request('PUT', `${classPath}/answers/${open!.id}`, { text }).catch((error: unknown) => {
-        answered()
+        changed()
         throw new Error(`The decision was saved, but the answer was not sent: ${getErrorMessage(error)}`)
       })
     onChange()
@@ -74,7 +74,7 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
                 </Button>
               </div>
             )}
-            {data.questions.length > 0 && <Appeal questions={data.questions} onAnswered={answered} />}
+            {data.questions.length > 0 && <Appeal questions={data.questions} onAnswered={changed} />}
             <Topic title="Decision">
               <DecisionForm path={path} present={data} onConflict={reload} onSaved={saved} />
             </Topic>
@@ -82,7 +82,7 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
           <div className={common.stack}>
             <Works learner={learner} {...data} />
             <Topic title="History">
-              <History key={data.revision} user={learner.id} lesson={lesson} />
+              <History key={data.revision} user={learner.id} lesson={lesson} onUndone={changed} />
             </Topic>
           </div>
         </div>

@@ -1,14 +1,16 @@
 import { useRef, useState } from 'react'
-import type { LessonSummary, Regrade } from '../../../../../contract/school-teach.ts'
+import type { Effect } from '../../../../../contract/school-actions.ts'
+import type { LessonSummary, Regrade, RegradeEffect } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Button } from '../../../design/index.ts'
 import { Form, Problem } from '../../parts.tsx'
 import { useResource } from '../../use-resource.ts'
 import { useAction, useSchool } from '../../use-school.ts'
 import { Loading, ReasonField, Stale, Tick, Topic, Warning } from '../controls.tsx'
-import { ChangeTable } from '../effects/ChangeTable.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
+import { usePreview } from '../effects/use-preview.ts'
 import common from '../teach.module.css'
-import { numberedName, roundToHundredths } from '../format-text.ts'
+import { numberedName } from '../format-text.ts'
 import styles from './lesson.module.css'
 
 const POLL_MS = 1500
@@ -33,24 +35,26 @@ export function Regrading({ classId, canEdit, summary, onChange }: RegradingProp
   const { run, problem: refusal } = useAction()
   const lasting = useRef<HTMLButtonElement>(null)
   const isRunning = isUnfinished(regrade)
-  const act = async (request: Promise<unknown>, result: string) => {
+  const act = async (request: Promise<string>) => {
     // After a refusal too, because somebody else may have applied or discarded it.
-    await request.finally(reload)
+    const result = await request.finally(reload)
     lasting.current?.focus()
     setOutcome(result)
     onChange?.()
   }
-  const apply = ({ id, changes, overtaken }: Regrade, values: Record<string, string>) => {
-    const removesPointsOf = overtaken.map(({ learner }) => learner.id).filter((learner) => learner in values)
-    return act(
-      school.request('POST', `${path}/application`, { id, reason: values['reason'], removesPointsOf }),
-      `The regrade was applied. It changed ${plural(changes.length + removesPointsOf.length, 'grade')}.`,
+  const apply = (body: object) =>
+    act(
+      school
+        .request<Effect>('POST', `${path}/application`, body)
+        .then(
+          ({ learners }) =>
+            `The regrade was applied. It changed ${plural(learners.filter(({ lessons }) => lessons.length > 0).length, 'grade')}.`,
+        ),
     )
-  }
   const startOrDiscard = () =>
     regrade
-      ? act(school.request('DELETE', path), 'The regrade was discarded. No grade has changed.')
-      : act(school.request('PUT', path), '')
+      ? act(school.request('DELETE', path).then(() => 'The regrade was discarded. No grade has changed.'))
+      : act(school.request('PUT', path).then(() => ''))
   if (regrade === undefined) return <Loading what="the regrade" problem={problem} />
   return (
     <Topic title="Regrade">
@@ -64,14 +68,16 @@ export function Regrading({ classId, canEdit, summary, onChange }: RegradingProp
           value={regrade.done}
         />
       )}
-      {regrade && !isRunning && <Preview regrade={regrade} />}
+      {regrade && !isRunning && regrade.kept > 0 && (
+        <Warning>
+          {plural(regrade.kept, 'submission')} could not be graded again, and will keep the present result. The first
+          says: {regrade.problem}
+        </Warning>
+      )}
       {canEdit && (
         <div className={styles.actions}>
           {regrade && !isRunning && regrade.total > 0 && (
-            <Form button="Apply the regrade" isPrimary onSubmit={(values) => apply(regrade, values)}>
-              <Overtaken overtaken={regrade.overtaken} />
-              <ReasonField />
-            </Form>
+            <Application key={regrade.id} path={`${path}/application`} id={regrade.id} onApply={apply} />
           )}
           {/* This button is there in every state, so it takes the focus when the form goes. */}
           <Button
@@ -94,54 +100,42 @@ const introduction = ({ outdated }: RegradingProps['summary']): string =>
   `${outdated > 0 ? `The checks have changed since ${plural(outdated, 'grade')} ${outdated === 1 ? 'was' : 'were'} given. ` : ''}` +
   'A regrade runs today’s checks on every submission. Times and attempts stay, and no grade changes until the result is applied.'
 
-function stateOf({ done, total, changes }: Regrade): string {
+function stateOf({ done, total }: Regrade): string {
   if (total === 0) return 'There is no graded submission to regrade.'
   if (done < total) return `Regrading ${plural(total, 'submission')}. It continues if you close this.`
-  const outcome = changes.length === 0 ? 'No grade would change' : `${plural(changes.length, 'grade')} would change`
-  const lower = changes.filter(({ before, after }) => (after ?? 0) < (before ?? 0)).length
-  return `${plural(total, 'submission')} regraded. ${outcome}${changes.length > 0 ? `: ${changes.length - lower} up, ${lower} down` : ''}.`
-}
-
-const pointsOrNone = (points: number | null) => (points === null ? 'No grade' : roundToHundredths(points))
-
-function Preview({ regrade: { changes, kept, problem, pointsMax } }: { regrade: Regrade }) {
-  return (
-    <>
-      {kept > 0 && (
-        <Warning>
-          {plural(kept, 'submission')} could not be graded again, and will keep the present result. The first says:{' '}
-          {problem}
-        </Warning>
-      )}
-      {changes.length > 0 && (
-        <ChangeTable
-          label="Grades that would change"
-          headings={['Learner', `Now, of ${roundToHundredths(pointsMax)}`, 'Afterwards']}
-          rows={changes.map(({ learner, before, after }) => ({
-            key: learner.id,
-            name: numberedName(learner),
-            before: pointsOrNone(before),
-            after: pointsOrNone(after),
-            gain: (after ?? 0) < (before ?? 0) ? -1 : 1,
-          }))}
-        />
-      )}
-    </>
-  )
+  return `${plural(total, 'submission')} regraded. No grade changes until an instructor applies the result.`
 }
 
 /** [SC115] Points by hand may have been a deduction on purpose, so each can be kept. */
-const Overtaken = ({ overtaken }: Pick<Regrade, 'overtaken'>) =>
-  overtaken.length > 0 && (
-    <fieldset className={common.fieldset}>
-      <legend>Remove the points by hand that the new result exceeds</legend>
-      {overtaken.map(({ learner, byHand, earned }) => (
-        <Tick
-          key={learner.id}
-          name={learner.id}
-          label={`${numberedName(learner)}: from ${byHand} to ${earned}`}
-          defaultChecked
-        />
-      ))}
-    </fieldset>
+function Application({ path, id, onApply }: { path: string; id: string; onApply(body: object): Promise<void> }) {
+  const plain = usePreview<RegradeEffect>(path, { id }, 'POST')
+  const [keeping, setKeeping] = useState<string[]>([])
+  const overtaken = plain.effect?.overtaken ?? []
+  const removesPointsOf = overtaken.map(({ learner }) => learner.id).filter((user) => !keeping.includes(user))
+  const withRemovals = usePreview(path, removesPointsOf.length > 0 ? { id, removesPointsOf } : null, 'POST')
+  const apply = async ({ reason }: Record<string, string>) => {
+    if (plain.effect === undefined && plain.problem === '') throw new Error('Wait to see what the regrade changes.')
+    await onApply({ id, removesPointsOf, reason })
+  }
+  return (
+    <Form button="Apply the regrade" isPrimary onSubmit={apply}>
+      <ShownEffect {...(removesPointsOf.length > 0 ? withRemovals : plain)} />
+      {overtaken.length > 0 && (
+        <fieldset className={common.fieldset}>
+          <legend>Remove the points by hand that the new result exceeds</legend>
+          {overtaken.map(({ learner, byHand, earned }) => (
+            <Tick
+              key={learner.id}
+              label={`${numberedName(learner)}: from ${byHand} to ${earned}`}
+              checked={!keeping.includes(learner.id)}
+              onChange={({ target }) =>
+                setKeeping(target.checked ? keeping.filter((user) => user !== learner.id) : [...keeping, learner.id])
+              }
+            />
+          ))}
+        </fieldset>
+      )}
+      <ReasonField />
+    </Form>
   )
+}

@@ -1,11 +1,12 @@
 import { useState } from 'react'
-import type { Edition, LessonChange, ListedLesson, Publication } from '../../../../../contract/school-lessons.ts'
+import type { Edition, ListedLesson, Publication } from '../../../../../contract/school-lessons.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
 import { Badge, Button } from '../../../design/index.ts'
 import { Form } from '../../parts.tsx'
 import { useResource } from '../../use-resource.ts'
 import { useSchool } from '../../use-school.ts'
 import { Loading, ReasonField } from '../controls.tsx'
+import { usePreview } from '../effects/use-preview.ts'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
@@ -29,9 +30,11 @@ export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
   const { data: editions, problem } = useResource<Edition[]>(`${path}/editions`)
   const [chosen, setChosen] = useState<number>()
   const [done, setDone] = useState<Publication>()
+  const choice = { edition: chosen, basedOn: lesson.edition }
+  const change = usePreview<Publication>(`${path}/edition`, chosen === undefined ? null : choice)
   const goBack = ({ reason }: Record<string, string>) =>
     school
-      .request<Publication>('PUT', `${path}/edition`, { edition: chosen, basedOn: lesson.edition, reason })
+      .request<Publication>('PUT', `${path}/edition`, { ...choice, reason })
       .then((publication) => (setChosen(undefined), setDone(publication)))
       .finally(onChange)
   const row = (edition: number, about: string, note = '') => (
@@ -67,7 +70,14 @@ export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
             {!lesson.isAdded && row(0, 'As the school’s other classes have it')}
           </ol>
         )}
-        {chosen !== undefined && <GoingBack key={chosen} path={path} edition={chosen} onSubmit={goBack} />}
+        {chosen !== undefined && (
+          <>
+            <ChangePreview {...change} />
+            <Form key={chosen} button={`Use ${nameOf(chosen)}`} isPrimary onSubmit={goBack}>
+              <ReasonField />
+            </Form>
+          </>
+        )}
         {done && (
           <Outcome classId={classId} lesson={lesson.id} outdated={done.outdated}>
             The class has {nameOf(done.edition)} again.
@@ -75,19 +85,5 @@ export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
         )}
       </div>
     </Dialog>
-  )
-}
-
-function GoingBack(props: { path: string; edition: number; onSubmit(values: Record<string, string>): Promise<void> }) {
-  const { path, edition, onSubmit } = props
-  const { data: change, problem } = useResource<LessonChange>(`${path}/editions/${edition}/change`)
-  if (change === undefined) return <Loading what="what changes" problem={problem} />
-  return (
-    <>
-      <ChangePreview change={change} />
-      <Form button={`Use ${nameOf(edition)}`} isPrimary onSubmit={onSubmit}>
-        <ReasonField />
-      </Form>
-    </>
   )
 }

@@ -6,6 +6,7 @@ import { Problem } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { correctionAddress } from '../addresses.ts'
 import { Confirm } from '../Confirm.tsx'
+import type { ActionRequest } from '../effects/FormEffect.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
@@ -27,8 +28,11 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
   const { id: classId, path: ofClass, canEdit } = useClass()
   const [, goTo] = useLocation()
   const [hasDialog, setDialog] = useState(false)
-  const change = (method: string, what: string, body?: unknown) =>
-    school.request(method, `${ofClass}/lessons/${id}/${what}`, body).finally(onChange)
+  const path = `${ofClass}/lessons/${id}`
+  const sending = (requestOf: (values: Record<string, string>) => ActionRequest) => ({
+    preview: requestOf,
+    onConfirm: (values: Record<string, string>) => school.request(...requestOf(values)).finally(onChange),
+  })
   const which = edition === 0 ? 'The course’s edition' : `Edition ${edition}`
   return (
     <li>
@@ -57,7 +61,7 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
               title={`Move “${title}”`}
               button="Move it"
               fields={<PlaceField list={list} moved={lesson} />}
-              onConfirm={(values) => change('PUT', 'place', parsePlaceField(values))}
+              {...sending((values) => ['PUT', `${path}/place`, { ...parsePlaceField(values) }])}
             >
               {isAdded ? 'It can go into any part.' : 'A lesson of the course stays in its part.'} Its dates do not
               change.
@@ -68,10 +72,8 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
               label={`${isWithdrawn ? 'Restore' : 'Withdraw'} ${title}`}
               title={`${isWithdrawn ? 'Restore' : 'Withdraw'} “${title}”?`}
               button={isWithdrawn ? 'Restore it' : 'Withdraw it'}
-              fields={!isWithdrawn && <WithdrawalFields lesson={id} />}
-              onConfirm={(values) =>
-                isWithdrawn ? change('DELETE', 'withdrawal') : change('PUT', 'withdrawal', values)
-              }
+              fields={!isWithdrawn && <WithdrawalFields />}
+              {...sending((values) => [isWithdrawn ? 'DELETE' : 'PUT', `${path}/withdrawal`, values])}
             >
               {isWithdrawn
                 ? 'Learners get it back, with their work and their grades. After its deadline, missing work counts as 0.'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { ClassLessons, LessonChange, Publication, Upload } from '../../../../../contract/school-lessons.ts'
+import type { ClassLessons, Publication, Upload } from '../../../../../contract/school-lessons.ts'
 import { SchoolError } from '../../../../stores/school/client.ts'
 import { Button } from '../../../design/index.ts'
 import { Field, Form, Problem } from '../../parts.tsx'
@@ -8,6 +8,7 @@ import { useResource } from '../../use-resource.ts'
 import { useAction, useSchool } from '../../use-school.ts'
 import { classAddress } from '../addresses.ts'
 import { Loading, Stale } from '../controls.tsx'
+import { usePreview } from '../effects/use-preview.ts'
 import common from '../teach.module.css'
 import { fromField, TIME_FIELD, timeText } from '../times.ts'
 import { ChangePreview } from './ChangePreview.tsx'
@@ -81,10 +82,9 @@ function Confirmation(props: { classId: string; upload: Upload; onPublished(publ
   const school = useSchool()
   const path = `/api/classes/${classId}/uploads/${upload.id}`
   const list = useResource<ClassLessons>(`/api/classes/${classId}/lessons`)
-  const change = useResource<LessonChange>(`${path}/change`)
   const [basedOn, setBasedOn] = useState(upload.basedOn)
-  if (list.data === undefined || change.data === undefined)
-    return <Loading what="what changes" problem={list.problem || change.problem} />
+  const change = usePreview<Publication>(`${path}/publication`, { basedOn }, 'POST')
+  if (list.data === undefined) return <Loading what="what changes" problem={list.problem} />
   const current = list.data.lessons.find(({ id }) => id === upload.lesson)
   if (current !== undefined && current.edition !== basedOn)
     return (
@@ -106,13 +106,13 @@ function Confirmation(props: { classId: string; upload: Upload; onPublished(publ
       .then(
         (done) => onPublished({ ...done, opens: fromField(values['opens']) }),
         (error: unknown) => {
-          if (error instanceof SchoolError && error.status === 409) for (const { reload } of [list, change]) reload()
+          if (error instanceof SchoolError && error.status === 409) list.reload()
           throw error
         },
       )
   return (
     <>
-      <ChangePreview change={change.data} />
+      <ChangePreview {...change} />
       {current === undefined && (
         <p>Unless you give it a date here, it opens at once. It has no deadline until you set one under Dates.</p>
       )}

@@ -1,7 +1,6 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
 import { MARKING_LIMITS, type MarkingList, type Rubric } from '../../../../../contract/school-marking.ts'
-import type { ClassEffect } from '../../../../../contract/school-scheme.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Button, IconButton } from '../../../design/index.ts'
 import { Field, Form } from '../../parts.tsx'
@@ -9,7 +8,7 @@ import { useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Select, Tick, Warning } from '../controls.tsx'
 import { DraftDialog } from '../DraftDialog.tsx'
-import { EffectOnClass } from '../effects/Effects.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
 import { usePreview } from '../effects/use-preview.ts'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
@@ -60,7 +59,7 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
   const [opened] = useState(JSON.stringify(typed))
   const [path, body] = [`${ofClass}/rubrics/${lesson}`, { rubric: removes ? null : typed, follows }]
   const isComplete = removes || (typed.pointsMax > 0 && items.every(({ text }) => text.trim() !== ''))
-  const preview = usePreview<ClassEffect>(path, isComplete ? body : null)
+  const preview = usePreview(path, isComplete ? body : null)
   const surprise = isComplete && !removes ? findSurprise(typed) : ''
   const edit = (id: string, change: Partial<Row>) =>
     setRows(rows.map((row) => (row.id === id ? { ...row, ...change } : row)))
@@ -148,7 +147,7 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
             />
           )}
         </div>
-        {isComplete && <EffectOnClass {...preview} />}
+        {isComplete && <ShownEffect {...preview} />}
       </Form>
     </DraftDialog>
   )

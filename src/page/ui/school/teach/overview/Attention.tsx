@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react'
 import { useId } from 'react'
-import type { Attention, Person, Roster } from '../../../../../contract/school-teach.ts'
+import type { Attention, Person } from '../../../../../contract/school-teach.ts'
 import { Badge, Button, EmptyState, InlineCode, Mark, type Meaning } from '../../../design/index.ts'
 import { useSchool } from '../../use-school.ts'
 import { Confirm } from '../Confirm.tsx'
@@ -164,13 +164,16 @@ function MoveHere({ item: { learners, otherClass } }: { item: Attention }) {
 function ReleaseCertificate() {
   const school = useSchool()
   const { path, reload } = useClass()
-  const release = async () => {
-    const { name, isOpen } = await school.request<Roster>('GET', `${path}/members`)
-    await school.request('PUT', path, { name, isOpen, holdsCertificate: false })
-    reload()
-  }
+  const request = ['PUT', path, { holdsCertificate: false }] as const
+  const release = () => school.request(...request).then(reload)
   return (
-    <Confirm opener="Release it…" title="Release the course’s certificate?" button="Release it" onConfirm={release}>
+    <Confirm
+      opener="Release it…"
+      title="Release the course’s certificate?"
+      button="Release it"
+      preview={() => request}
+      onConfirm={release}
+    >
       Whoever has passed all the lessons that the course has now can then get a certificate for the whole course. It
       stays valid if you add lessons later.
     </Confirm>

@@ -1,6 +1,6 @@
 import type { FormerLearner } from '../../../../../contract/school-teach.ts'
 import { Badge } from '../../../design/index.ts'
-import { pointsText } from '../effects/Effects.tsx'
+import { pointsText } from '../effects/effect-text.ts'
 import { joinWithDots } from '../format-text.ts'
 import common from '../teach.module.css'
 import { dayText } from '../times.ts'

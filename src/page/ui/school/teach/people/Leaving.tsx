@@ -5,6 +5,7 @@ import { Button } from '../../../design/index.ts'
 import { Form } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
+import { FormEffect } from '../effects/FormEffect.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { MoveDialog, useOtherSections } from './MoveDialog.tsx'
@@ -56,7 +57,9 @@ export function Leaving({ path, member, onChange }: { path: string; member: Memb
                 <Button onPress={() => setOpen('move')}>Move them instead…</Button>
               </div>
             )}
-            <Form button="Remove" isPrimary onSubmit={remove} />
+            <Form button="Remove" isPrimary onSubmit={remove}>
+              {isLearner && <FormEffect requestOf={() => ['DELETE', path]} />}
+            </Form>
           </div>
         </Dialog>
       )}

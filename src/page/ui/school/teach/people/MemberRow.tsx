@@ -6,6 +6,7 @@ import { Field } from '../../parts.tsx'
 import { useAccount, useSchool } from '../../use-school.ts'
 import { Confirm } from '../Confirm.tsx'
 import { Select, Tick } from '../controls.tsx'
+import type { ActionRequest } from '../effects/FormEffect.tsx'
 import common from '../teach.module.css'
 import { dayText } from '../times.ts'
 import { useClass } from '../use-class.ts'
@@ -79,17 +80,22 @@ export function MemberRow(props: MemberProps) {
 function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps & { path: string }) {
   const school = useSchool()
   const [isLearner, place] = [member.role === 'learner', member.entry?.id ?? '']
-  const save = async ({
+  // In this order, because only a learner's name can be corrected.
+  const requestsOf = ({
     name = member.name,
     entry = place,
     role = member.role,
     confirmsName,
   }: Record<string, string>) => {
+    const requests: ActionRequest[] = []
+    if (name !== member.name || entry !== place || confirmsName)
+      requests.push(['PUT', path, { name, entry: entry || null, confirmsName: Boolean(confirmsName) }])
+    if (role !== member.role) requests.push(['PUT', `${path}/role`, { role }])
+    return requests
+  }
+  const save = async (values: Record<string, string>) => {
     try {
-      // In this order, because only a learner's name can be corrected.
-      if (name !== member.name || entry !== place || confirmsName)
-        await school.request('PUT', path, { name, entry: entry || null, confirmsName: Boolean(confirmsName) })
-      if (role !== member.role) await school.request('PUT', `${path}/role`, { role })
+      for (const request of requestsOf(values)) await school.request(...request)
     } finally {
       onChange()
     }
@@ -123,6 +129,7 @@ function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps &
       title={member.name}
       button="Save"
       fields={fields}
+      preview={(values) => requestsOf(values).at(-1) ?? null}
       onConfirm={save}
     >
       {isLearner && 'The name is their account’s, so it changes in every class and on new certificates. '}

@@ -10,6 +10,7 @@ import { useAction, useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Card, Select, Topic, Warning } from '../controls.tsx'
 import { Figures } from '../Figures.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { NameClaims } from './NameClaims.tsx'
@@ -86,6 +87,7 @@ export function RosterCard({ roster, onChange }: RosterProps) {
             {roster.isRosterOnly && (
               <p>Only those on the roster can join. After the import, send them their personal links.</p>
             )}
+            <ShownEffect effect={{ ...read.preview, notes: [] }} problem="" />
             <Problem text={problem} />
             <Form
               button="Import the roster"

@@ -1,11 +1,10 @@
 import { useState, type ChangeEvent } from 'react'
-import type { LearnerEffect } from '../../../../../contract/school-scheme.ts'
 import type { Accommodation, Member } from '../../../../../contract/school-teach.ts'
 import { Field } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { Confirm } from '../Confirm.tsx'
 import { ReasonField } from '../controls.tsx'
-import { EffectOnLearner } from '../effects/Effects.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
 import { usePreview } from '../effects/use-preview.ts'
 import common from '../teach.module.css'
 import { fromField, TIME_FIELD, TIME_ZONE, toField } from '../times.ts'
@@ -44,6 +43,7 @@ function Fields({ path, present }: { path: string; present: Accommodation }) {
     extraMinutes: String(present.extraMinutes || ''),
     excusedUntil: toField(present.excusedUntil),
   }
+  const preview = usePreview(path, typed && accommodationIn(typed))
   const field = (name: keyof Accommodation) => ({
     name,
     value: texts[name],
@@ -60,7 +60,7 @@ function Fields({ path, present }: { path: string; present: Accommodation }) {
           {...field('excusedUntil')}
         />
       </div>
-      <EffectOnLearner {...usePreview<LearnerEffect>(path, typed && accommodationIn(typed))} />
+      {typed && <ShownEffect {...preview} />}
       <ReasonField />
     </>
   )

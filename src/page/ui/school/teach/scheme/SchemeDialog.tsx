@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { ClassEffect, ClassScheme, SchemeChange } from '../../../../../contract/school-scheme.ts'
+import type { ClassScheme, SchemeChange } from '../../../../../contract/school-scheme.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
 import { toast } from '../../../design/index.ts'
@@ -7,7 +7,7 @@ import { Form } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { ReasonField, Warning } from '../controls.tsx'
-import { EffectOnClass } from '../effects/Effects.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
 import { usePreview } from '../effects/use-preview.ts'
 import common from '../teach.module.css'
 
@@ -41,11 +41,10 @@ export function SchemeDialog({ path, title, button, done, saved, change, onSaved
     <Dialog title={title} size="md" isOpen onClose={onClose}>
       <div className={common.stack}>
         {children}
-        {released.map(({ lesson, title: name, held, unmarked, outdated }) => (
+        {released.map(({ lesson, title: name, unmarked, outdated }) => (
           <div key={lesson} className={common.stack}>
             <p>
-              {plural(held, 'learner')} will see their result in “{name}”, with its withheld checks and marks. A
-              connected platform gets the grades.
+              The results of “{name}” come with their withheld checks and marks. A connected platform gets the grades.
             </p>
             {unmarked > 0 && (
               <Warning>
@@ -61,7 +60,7 @@ export function SchemeDialog({ path, title, button, done, saved, change, onSaved
             )}
           </div>
         ))}
-        <EffectOnClass {...usePreview<ClassEffect>(`${path}/scheme`, change)} />
+        <ShownEffect {...usePreview(`${path}/scheme`, change)} />
         <Form button={button} isPrimary onSubmit={save}>
           <ReasonField />
         </Form>
