@@ -14,6 +14,7 @@ import { useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Card, Tick } from '../controls.tsx'
 import { DraftDialog } from '../DraftDialog.tsx'
+import { ShownEffect } from '../effects/ShownEffect.tsx'
 import { usePreview } from '../effects/use-preview.ts'
 import { nameAndNumber } from '../format-text.ts'
 import common from '../teach.module.css'
@@ -71,7 +72,7 @@ function GroupsDialog({ learners, onChange, onClose }: { learners: Member[]; onC
   // Until a tick is changed, the school decides, and so also covers a lesson whose first hand-in arrives meanwhile.
   const [lessons, setLessons] = useState<string[]>()
   const isEdited = Object.keys(groups).length > 0 || lessons !== undefined
-  const { problem } = usePreview(path, isEdited ? { groups, lessons } : null)
+  const preview = usePreview(path, isEdited ? { groups, lessons } : null)
   const save = async () => {
     await school.request('PUT', path, { groups, lessons })
     onChange()
@@ -113,7 +114,8 @@ function GroupsDialog({ learners, onChange, onClose }: { learners: Member[]; onC
         {data !== undefined && data.lessons.length > 0 && (
           <LessonTicks all={data.lessons} chosen={lessons} onChange={setLessons} />
         )}
-        <Problem text={problem || notLoaded} />
+        <Problem text={notLoaded} />
+        {isEdited && <ShownEffect {...preview} />}
         <Form button="Save the groups" isPrimary onSubmit={save} />
       </div>
     </DraftDialog>
