@@ -48,12 +48,15 @@ export async function withNews(
   const answered = await questions.where('answer', 'is not', null).execute()
   const changed: (Member & { lesson: string; seen: string })[] = []
   const marked = standings.map(([own, facts]) => {
-    const { seen = NOTHING, mark_aliases = {} } = stored.find(({ lesson }) => lesson === own.lesson) ?? {}
+    const row = stored.find(({ lesson }) => lesson === own.lesson)
+    const [{ before, ...seen } = NOTHING, mark_aliases = {}] = [row?.seen, row?.mark_aliases]
     const now = describe(own, facts, answered.filter(({ lesson }) => lesson === own.lesson).length, mark_aliases)
     if (isDeepStrictEqual(now, seen)) return own
     const news = hashOf(JSON.stringify([own.lesson, now]))
-    if (isNews(now, seen) && !acknowledged.includes(news)) return { ...own, news }
-    changed.push({ ...member, lesson: own.lesson, seen: JSON.stringify(now) })
+    // [SC150] What was taken away without a word, and has come back as it was, is no news either.
+    const isTold = isNews(now, seen) && !isDeepStrictEqual(now, before)
+    if (isTold && !acknowledged.includes(news)) return { ...own, news }
+    changed.push({ ...member, lesson: own.lesson, seen: JSON.stringify(isTold ? now : { ...now, before: seen }) })
     return own
   })
   if (changed.length > 0)

@@ -16,6 +16,8 @@ export interface SeenGrade {
   work: string
   grade: string
   words: string
+  /** What they had seen before, if the change was no news. */
+  before?: SeenGrade
 }
 
 export interface MarkingTables {

@@ -10,8 +10,9 @@ import { formatRosterIds, type RosterProps } from './roster.ts'
 export function NameClaims({ roster: { claims }, onChange }: RosterProps) {
   const school = useSchool()
   const { path } = useClass()
-  const confirm = (ticked: Record<string, string>) =>
-    school.request('PUT', `${path}/roster/claims`, { learners: Object.keys(ticked) }).finally(onChange)
+  const requestOf = ({ reason: _reason, ...ticked }: Record<string, string>) =>
+    ['PUT', `${path}/roster/claims`, { learners: Object.keys(ticked) }] as const
+  const confirm = (ticked: Record<string, string>) => school.request(...requestOf(ticked)).finally(onChange)
   const fields = (
     <div className={common.stack}>
       {claims.map(({ learner, entry }) => (
@@ -26,6 +27,7 @@ export function NameClaims({ roster: { claims }, onChange }: RosterProps) {
         title="Are these learners who they say they are?"
         button="Give them their places"
         fields={fields}
+        preview={requestOf}
         onConfirm={confirm}
       >
         Each has joined under a name that is on the roster. With the place, they get its student number, and whatever
