@@ -10,7 +10,8 @@ export const DOUBTS = {
   },
   edits: {
     why: 'the work loses points, and changes files that do not count',
-    advice: 'Ask for the work again, or give points by hand.',
+    advice:
+      'If the lesson now counts those files, regrade it. Otherwise ask for the work again, or give points by hand.',
   },
   copied: {
     why: 'somebody else has handed in the same sitting',
@@ -18,7 +19,8 @@ export const DOUBTS = {
   },
   name: {
     why: 'an instructor has to confirm whom an exception is meant for',
-    advice: 'A line of grading.yaml may be meant for them. Identify its learner by student number or address.',
+    advice:
+      'A line of grading.yaml may be meant for them. Confirm their name under People, or identify the line’s learner by student number.',
   },
 } as const
 

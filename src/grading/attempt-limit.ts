@@ -1,11 +1,15 @@
 import type { Timing } from './lateness/attempt-timing.ts'
 
-/** Hand-ins with the same `key` are one attempt. `isFree`: its learner was told that it would not use up an attempt. */
 export interface LimitedWork extends Timing {
   place: string
   key: string
+  /** Hand-ins with the same are one attempt. Without it, those with the same `key` are. */
+  attempt?: string
+  /** Its learner was told that it would not use up an attempt. */
   isFree?: boolean | undefined
 }
+
+export const attemptOf = ({ attempt, key }: LimitedWork): string => attempt ?? key
 
 export interface AttemptLimit {
   /** With any extra attempts; Infinity without a limit. */
@@ -14,19 +18,15 @@ export interface AttemptLimit {
   attemptsFrom: readonly number[]
 }
 
-const { compare } = new Intl.Collator('en', { numeric: true })
-
-// Where the times are those of a download, only the names show the order: Canvas's numbers, or a browser's (1).
+// Canvas's times are only those of its download.
 const order = ({ at, timeSource }: Timing): number => (timeSource === 'canvas' ? 0 : at)
-const stem = (place: string): string => place.replace(/(\.tar)?\.\w+$/, '')
 
+/** Those that the times do not tell apart stay in the order in which they are given. */
 export const inOrderOfArrival = <T extends LimitedWork>(works: readonly T[]): T[] =>
-  works.toSorted(
-    (a, b) => Number(a.late) - Number(b.late) || order(a) - order(b) || compare(stem(a.place), stem(b.place)),
-  )
+  works.toSorted((a, b) => Number(a.late) - Number(b.late) || order(a) - order(b))
 
 /**
- * [GR5] [SC112] Returns the hand-ins that the limit lets count, and the keys of those that have used an attempt. `works`
+ * [GR5] [SC112] Returns the hand-ins that the limit lets count, and the attempts that they have used. `works`
  * is in the order of arrival. One that was beyond the limit when it arrived takes no attempt that was granted later.
  */
 export function applyAttemptLimit<T extends LimitedWork>(
@@ -37,9 +37,9 @@ export function applyAttemptLimit<T extends LimitedWork>(
   const [allowed, used] = [new Set<T>(), new Set<string>()]
   for (const work of works) {
     const limit = attempts - attemptsFrom.filter((granted) => work.at < granted).length
-    if (!work.isFree && !used.has(work.key) && used.size >= limit) continue
+    if (!work.isFree && !used.has(attemptOf(work)) && used.size >= limit) continue
     allowed.add(work)
-    if (!work.isFree && usesAttempt(work)) used.add(work.key)
+    if (!work.isFree && usesAttempt(work)) used.add(attemptOf(work))
   }
   return { allowed, used }
 }

@@ -7,9 +7,10 @@ import { withCurrentStarter } from '../course/lesson/current-starter.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { explainEarlierEdition } from './exam-rules.ts'
 import { explainReservedFiles } from './exported-files.ts'
-import type { Decisions } from './instructor-decisions.ts'
+import type { GradedAttempt } from './best-attempt.ts'
+import type { DecisionLookup, Decisions } from './instructor-decisions.ts'
 import { gradeKey, applyAllowedExtraTime, selectLessonVariant, type GradedLesson } from './grader.ts'
-import type { Groups } from './groups.ts'
+import type { GroupLookup } from './groups.ts'
 import type { Catalogue } from './intake/catalogue.ts'
 import { filesToEdit } from './intake/recognise-lesson.ts'
 import type { SubmittedProject } from './intake/sorting.ts'
@@ -23,10 +24,9 @@ import type { Learner } from './roster/match-uploads.ts'
 import { explainWrongSeed } from './replay-sitting.ts'
 
 /** A learner's attempt at one lesson, ready to be graded. */
-export interface Attempt extends Timing {
+export interface Attempt extends Timing, Pick<GradedAttempt, 'marks' | 'attempt' | 'isFree'> {
   learner: Learner
   lesson: string
-  submission: Submission
   place: string
   /** The lesson, in the variant that the files belong to. */
   graded: GradedLesson
@@ -41,40 +41,46 @@ export interface Attempt extends Timing {
   discarded: string[]
   /** For the instructor: why its lateness may be wrong; '' if nothing suggests that. */
   latenessDoubt: string
+  /** Why its school has given it no grade, if grading again cannot change that. */
+  doubt?: string | undefined
   /** Another lesson, whose starter the files seem to come from. */
   resembles?: string
   reported?: SubmittedProject['reported']
 }
 
 export interface GradingRules {
-  catalogue: Catalogue
   /** Only those that somebody has submitted. */
   lessons: ReadonlyMap<string, GradedLesson>
   withheld: Withheld
-  decisions: Decisions
-  groups: Groups
-  times: SubmissionTimes
+  decisions: DecisionLookup
+  groups: GroupLookup
   randomRuns: number
+}
+
+/** What it takes to make attempts of a platform's uploads. */
+export interface IntakeRules extends GradingRules {
+  catalogue: Catalogue
+  decisions: Decisions
+  times: SubmissionTimes
   trustsFileTimes: boolean
 }
 
 /** Prepares everything that the learners have submitted, lesson by lesson. Also returns notes for the instructor. */
 export async function prepareAttempts(
-  learners: readonly Learner[],
-  rules: GradingRules,
+  learners: readonly Learner<Submission>[],
+  rules: IntakeRules,
 ): Promise<{ attempts: Attempt[]; notes: string[] }> {
   const all = learners.flatMap((learner) =>
-    learner.submissions.flatMap((submission) => submission.found.map((found) => ({ learner, submission, found }))),
+    learner.submissions.flatMap((submission) => submission.found.map((found) => ({ learner, found }))),
   )
   const attempts: Attempt[] = []
   const notes: string[] = []
   for (const [lesson, own] of Map.groupBy(all, ({ found }) => found.lesson)) {
     // [GR13] Each member has their own copy of an upload, and thus their own extension and override.
-    const prepared = own.flatMap(({ learner: uploader, submission, found }) =>
-      [uploader, ...rules.groups.partnersOf(uploader, lesson)].map((learner) => ({
-        submission,
-        ...prepare(learner, uploader, found, rules),
-      })),
+    const prepared = own.flatMap(({ learner: uploader, found }) =>
+      [uploader, ...rules.groups.partnersOf(uploader, lesson)].map((learner) =>
+        prepare(learner, uploader, found, rules),
+      ),
     )
     const timed = await resolveAttemptTimings(
       lesson,
@@ -107,8 +113,8 @@ function prepare(
   learner: Learner,
   uploader: Learner,
   found: SubmittedProject,
-  { lessons, catalogue, withheld, decisions, times, randomRuns }: GradingRules,
-): Omit<Attempt, keyof Timing | 'submission' | 'latenessDoubt'> & { untimed: UntimedAttempt; isPartial: boolean } {
+  { lessons, catalogue, withheld, decisions, times, randomRuns }: IntakeRules,
+): Omit<Attempt, keyof Timing | 'latenessDoubt'> & { untimed: UntimedAttempt; isPartial: boolean } {
   const { lesson: id, place } = found
   const listed = times.of(uploader, id, found.bundle.upload.owner)
   const graded = applyAllowedExtraTime(
@@ -166,7 +172,7 @@ function prepare(
     work: own.length > 0 ? own : Object.keys(found.files).filter((file) => lesson.sitting || asked.includes(file)),
     listed,
     isLate: override?.late,
-    isSettled: override?.points !== undefined || override?.excused === true,
+    isSettled: decisions.isSettled(learner, id),
   }
   return {
     learner,

@@ -11,8 +11,10 @@ export interface GradedAttempt extends Timing {
   /** The key of the grade. */
   key: string
   grade: Grade
-  /** What a rubric has given it, before any penalty. */
-  marks?: number
+  /** Only a school's download has these. `marks`: what a rubric has given it, before any penalty. */
+  marks?: number | undefined
+  attempt?: string
+  isFree?: boolean | undefined
   counted: number
   /** It came after the last attempt that counts. */
   isExtra?: true

@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads'
 import { selectTextFiles, type Files } from '../contract/files.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
 import type { GradedLesson } from './grader.ts'
-import type { Groups } from './groups.ts'
+import type { GroupLookup } from './groups.ts'
 import { listHandedOutFiles, selectLearnerFiles } from './learner-files.ts'
 import type { Standing } from './results.ts'
 import type { LessonPrograms, SimilarityMatch } from './similarity.ts'
@@ -35,7 +35,7 @@ export function collectProgramsToCompare(
 }
 
 /** [GR13] A group's work is compared once. Its copies would pass for code that many have found independently. */
-export function withoutGroupCopies(standings: readonly Standing[], groups: Groups): Standing[] {
+export function withoutGroupCopies(standings: readonly Standing[], groups: GroupLookup): Standing[] {
   const workOf = ({ learner, lesson, best }: Standing, i: number): string | number => {
     const group = groups.of(learner, lesson)
     return group ? JSON.stringify([lesson, group.name, best?.key]) : i
@@ -44,7 +44,7 @@ export function withoutGroupCopies(standings: readonly Standing[], groups: Group
 }
 
 /** [GR13] With an extension, one member's best attempt may not be another's. */
-export const withoutPartners = (matches: readonly SimilarityMatch[], groups: Groups): SimilarityMatch[] =>
+export const withoutPartners = (matches: readonly SimilarityMatch[], groups: GroupLookup): SimilarityMatch[] =>
   matches.filter(
     ({ lesson, learners: [one, other] }) => !groups.of(one, lesson)?.members.some(({ name }) => name === other),
   )

@@ -21,10 +21,9 @@ export function findDoubts(
   { decisions }: GradingRules,
   solutions: readonly Solution[],
 ): Map<Attempt, Doubt> {
-  const open = attempts.filter(({ learner, lesson, key }) => {
-    const { points, excused } = decisions.about(learner, lesson).override ?? {}
-    return points === undefined && !excused && !grades.get(key)!.isUngraded
-  })
+  const open = attempts.filter(
+    ({ learner, lesson, key }) => !decisions.isSettled(learner, lesson) && !grades.get(key)!.isUngraded,
+  )
   const ofSolutions = new Map(solutions.map((one) => [one.graded, doubtWithheld(one, grades.get(one.key)!)]))
   const copies = findCopiedSittings(open, grades)
   return new Map(
@@ -34,7 +33,8 @@ export function findDoubts(
         (decisions.unmatched(attempt.lesson, 'overrides').length > 0 ? UNMATCHED_OVERRIDE : undefined) ??
         copies.get(attempt) ??
         doubtFiles(attempt, grades.get(attempt.key)!) ??
-        doubtLateness(attempt)
+        doubtLateness(attempt) ??
+        (attempt.doubt === undefined ? undefined : { problem: attempt.doubt })
       return doubt ? [[attempt, doubt]] : []
     }),
   )

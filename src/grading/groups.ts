@@ -8,6 +8,8 @@ interface Group {
   members: Learner[]
 }
 
+export type GroupLookup = Pick<Groups, 'of' | 'partnersOf'>
+
 /** [GR13] The groups of grading.yaml, and the lessons in which they work together. */
 export class Groups {
   /** What may cost somebody a grade. */

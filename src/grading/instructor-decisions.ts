@@ -12,6 +12,8 @@ export interface Decision {
   seed?: number
 }
 
+export type DecisionLookup = Pick<Decisions, 'unmatched' | 'isSettled' | 'termsOf'>
+
 /** [GR5] Finds the learners whom grading.yaml names. */
 export class Decisions {
   readonly #unmatched: { lesson: string; section: string; text: string }[] = []
@@ -55,6 +57,12 @@ export class Decisions {
 
   about(learner: Learner, lesson: string): Decision {
     return this.#byLearner.get(learner)?.get(lesson) ?? {}
+  }
+
+  /** The instructor's points or an excuse replace whatever the work has earned. */
+  isSettled(learner: Learner, lesson: string): boolean {
+    const { points, excused = false } = this.about(learner, lesson).override ?? {}
+    return points !== undefined || excused
   }
 
   termsOf(learner: Learner, lesson: string, checksMax: number): LessonTerms & Pick<Override, 'comment'> {

@@ -1,4 +1,4 @@
-import { applyAttemptLimit, inOrderOfArrival, type AttemptLimit, type LimitedWork } from './attempt-limit.ts'
+import { applyAttemptLimit, attemptOf, inOrderOfArrival, type AttemptLimit, type LimitedWork } from './attempt-limit.ts'
 import { pickBetterAttempt, rescalePoints, roundPoints, type CheckedResult } from './best-attempt.ts'
 import type { LessonPolicy } from './grading-yaml.ts'
 import { creditAfterPenalty } from './lateness/penalty.ts'
@@ -74,7 +74,7 @@ export function computeLessonGrade<T extends Work>(works: readonly T[], terms: L
   const afterPenalty = (work: Work, points: number): number => roundPoints(points * creditAfterPenalty(work, terms))
 
   const [attempts, doubtful]: [CountedWork<T>[], T[]] = [[], []]
-  for (const twins of Map.groupBy(sorted, ({ key }) => key).values()) {
+  for (const twins of Map.groupBy(sorted, attemptOf).values()) {
     const within = twins.filter((twin) => allowed.has(twin))
     const work = mergeTwins(within.length > 0 ? within : twins)
     const counts = within.length > 0

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Lesson } from '../contract/lesson.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { prepareAttempts, type Attempt, type GradingRules } from './attempts.ts'
+import { prepareAttempts, type Attempt, type GradingRules, type IntakeRules } from './attempts.ts'
 import { listSchemeNotes } from './class-totals.ts'
 import { loadBareCourse, loadCourseOutline, warnOfCourseProblems } from './course.ts'
 import { withExamAttempts } from './exam-rules.ts'
@@ -11,7 +11,9 @@ import { Catalogue } from './intake/catalogue.ts'
 import { readSubmissions } from './intake/submissions.ts'
 import { formatTruncatedList, type UnusedInput } from './intake/unused-inputs.ts'
 import { SubmissionTimes } from './lateness/submission-time-tables.ts'
-import { NOTHING_WITHHELD, readWithheld } from './grading-yaml.ts'
+import { NOTHING_WITHHELD, readWithheld, type Withheld } from './grading-yaml.ts'
+import { withSchemeTotals } from './report/report.ts'
+import type { Results } from './results.ts'
 import { detectTableLayout } from './roster/layout.ts'
 import { Learners, type Learner } from './roster/match-uploads.ts'
 import { Roster } from './roster/roster.ts'
@@ -45,6 +47,8 @@ export interface Class {
   unused: UnusedInput[]
   problems: string[]
   notes: string[]
+  /** Adds the totals. */
+  conclude(results: Results): Results
 }
 
 /**
@@ -56,11 +60,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   const course = await loadCourseOutline(inputs.course, inputs.lesson)
   const given = course.lessons
   const givenIds = given.map(({ id }) => id)
-  const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
-  const others = beside.filter(({ id }) => !givenIds.includes(id))
-  const ids = [...givenIds, ...others.map(({ id }) => id)]
-  const written = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
-  const withheld = withExamAttempts(written, given)
+  const { others, withheld } = await readCourseWithheld(course, inputs)
 
   const catalogue = new Catalogue(given, others, (id) => withheld.policy(id).column)
   const projectFolders = new Set(
@@ -96,7 +96,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   )
   const deadline = givenIds.map((id) => withheld.policy(id).due?.at).find((at) => at !== undefined)
   const times = new SubmissionTimes(timetables, learners, catalogue.names, deadline)
-  const rules: GradingRules = {
+  const rules: IntakeRules = {
     lessons: await submitted.with(withheld),
     catalogue,
     withheld,
@@ -107,8 +107,6 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
     trustsFileTimes: inputs.trustFileTimes ?? false,
   }
   const { attempts, notes } = await prepareAttempts(learners.all, rules)
-  const unlisted =
-    gradebook || rosters.length === 0 ? [] : learners.all.filter(({ person }) => !person).map(({ name }) => name)
   return {
     title: course.title,
     course: course.folder,
@@ -118,7 +116,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
     rules,
     gradebook,
     unused,
-    problems: [...groups.problems, ...(unlisted.length > 0 ? [describeUnmatchedNames('roster', unlisted)] : [])],
+    problems: [...groups.problems, ...listUnmatchedLearners(learners.all, gradebook, rosters)],
     notes: [
       ...intake.notes,
       ...learners.shared.map(
@@ -130,14 +128,44 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
       ...times.unmatched,
       ...notes,
     ],
+    conclude: (results) => withSchemeTotals(results, withheld),
   }
+}
+
+/** Reads --withheld. `others`: the course's lessons that --lesson has left out, which it may name too. */
+export async function readCourseWithheld(
+  { lessons, folder }: { lessons: readonly Lesson[]; folder: string },
+  inputs: ClassInputs,
+): Promise<{ others: Lesson[]; withheld: Withheld }> {
+  const beside = inputs.lesson === undefined ? [] : await lessonsBeside(folder)
+  const others = beside.filter(({ id }) => !lessons.some((one) => one.id === id))
+  const ids = [...lessons, ...others].map(({ id }) => id)
+  const written = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
+  return { others, withheld: withExamAttempts(written, lessons) }
+}
+
+/** With a gradebook, filling it in reports them instead. */
+export function listUnmatchedLearners(
+  learners: readonly Learner[],
+  gradebook: Table | undefined,
+  rosters: readonly Table[],
+): string[] {
+  const unlisted = gradebook || rosters.length === 0 ? [] : learners.filter(({ person }) => !person)
+  return unlisted.length === 0
+    ? []
+    : [
+        describeUnmatchedNames(
+          'roster',
+          unlisted.map(({ name }) => name),
+        ),
+      ]
 }
 
 export const describeUnmatchedNames = (table: string, names: readonly string[]): string =>
   `Not found for certain in the ${table}: ${names.join(', ')}. Name their files after an address, a login or a full name that it has, or give a --roster with a column that has these names.`
 
 /** Moodle's worksheet is a roster and a table of times, whichever option gives it. */
-async function readTables({
+export async function readTables({
   gradebook: file,
   roster = [],
   times = [],

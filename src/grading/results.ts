@@ -14,6 +14,9 @@ export interface Standing {
   lesson: string
   points: number
   pointsMax: number
+  /** Only if a school's marks or bonus are part of the grade. `checked` is the grade without them, for certificates. */
+  checked?: { points: number; pointsMax: number }
+  bonus?: number
   /** The attempt that counts. There is none if the instructor has given points without one. */
   best?: GradedAttempt
   attempts: GradedAttempt[]
@@ -58,7 +61,7 @@ export interface Results {
   ungraded: UngradedSubmission[]
   missing: Absence[]
   excused: Absence[]
-  /** [GR12] Only if grading.yaml has a scheme. */
+  /** [GR12] Only if grading.yaml has a scheme, or for a school's download. */
   totals?: ({ learner: string } & ExplainedTotal)[]
   unused: UnusedInput[]
   /** What the instructor has to resolve, besides `ungraded`. */

@@ -65,7 +65,10 @@ export function computeStandings(
     for (const { id, pointsMax } of lessons) {
       const works = [
         ...rejected.filter(({ lesson }) => lesson === id).map(toRejectedWork),
-        ...own.filter(({ lesson }) => lesson === id).map((one) => toWork(one, grades.get(one.key)!, doubts.get(one))),
+        ...own
+          .filter(({ lesson }) => lesson === id)
+          .sort(byPlace)
+          .map((one) => toWork(one, grades.get(one.key)!, doubts.get(one))),
       ]
       const { comment, ...terms } = rules.decisions.termsOf(learner, id, pointsMax)
       const who = { learner: learner.name, lesson: id, ...(comment === undefined ? {} : { comment }) }
@@ -84,11 +87,29 @@ export function computeStandings(
   return outcomes
 }
 
+const { compare } = new Intl.Collator('en', { numeric: true })
+const stem = (place: string): string => place.replace(/(\.tar)?\.\w+$/, '')
+
+/** Where uploads have no times of their own, their names show the order: Canvas's numbers, or a browser's (1). */
+const byPlace = (a: Attempt, b: Attempt): number =>
+  a.attempt === undefined ? compare(stem(a.place), stem(b.place)) : 0
+
 type ClassWork = Omit<GradedAttempt, 'grade' | 'counted'> & Work & { grade: Grade | null; isTransient?: true }
 
 function toWork(attempt: Attempt, grade: Grade, doubted: { problem: string } | undefined): ClassWork {
-  const { place, at, timeSource, late, daysLate, problem, notes, key, reported } = attempt
-  const work = { place, at, timeSource, late, daysLate, problem, notes, key, ...(reported && { reported }) }
+  const { place, at, timeSource, late, daysLate, problem, notes, key, reported, marks, isFree } = attempt
+  const work = {
+    place,
+    at,
+    timeSource,
+    late,
+    daysLate,
+    problem,
+    notes,
+    key,
+    ...(reported && { reported }),
+    ...(attempt.attempt !== undefined && { attempt: attempt.attempt, marks, isFree }),
+  }
   if (grade.isUngraded) return { ...work, grade: null, doubt: grade.problem, isTransient: grade.isTransient }
   return { ...work, grade, ...(doubted && { doubt: doubted.problem }) }
 }
@@ -112,13 +133,14 @@ const toUngraded = (
 })
 
 function toStanding(
-  { points, pointsMax, best, attempts }: LessonGrade<ClassWork>,
-  { override }: LessonTerms,
+  { points, pointsMax, checked, best, attempts }: LessonGrade<ClassWork>,
+  { override, checksMax, marksMax, bonus }: LessonTerms,
   comment = '',
 ): Omit<Standing, 'learner' | 'lesson'> {
   return {
     points: points!,
     pointsMax: best?.grade.sitting?.pointsMax ?? pointsMax,
+    ...(marksMax + bonus > 0 && { bonus, checked: { points: checked ?? 0, pointsMax: checksMax } }),
     attempts,
     ...(best && { best }),
     evidence: '',

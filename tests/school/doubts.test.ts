@@ -12,7 +12,13 @@ import { ungraded } from '../../src/school/submissions/record-grade.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
 
-const test = useSchool([LESSON], { 'grading.yaml': 'seeds: [101]' })
+const GRADING = `seeds: [101]
+lessons:
+  01-first-endpoint:
+    extensions: {Laerner Late: 2099-01-01 00:00Z, Learner 7: 2099-01-01 00:00Z}
+    overrides: {Learner Twin: {excused: true}}
+`
+const test = useSchool([LESSON], { 'grading.yaml': GRADING })
 
 const NO_DECISION = { extension: null, points: null, late: null, excused: false, comment: '' }
 
@@ -55,9 +61,11 @@ it('[SC134] [SC135] work that could not be graded is no 0 in any total or file, 
       [COLUMN]: '',
       'Not final': 'Your first endpoint (in doubt)',
     })
-  expect((await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention).toMatchObject([
-    { kind: 'doubt', learners: [{ id: learner.id }], advice: expect.stringContaining('Regrade') },
-  ])
+  expect((await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention[0]).toMatchObject({
+    kind: 'doubt',
+    learners: [{ id: learner.id }],
+    advice: expect.stringContaining('Regrade'),
+  })
   // The work that was on time may be worth more than what is left of this.
   await addGraded(test, id, learner)
   expect(await gradeOf(learner)).toBe('not-run')
@@ -102,6 +110,18 @@ it('[SC134] a withheld seed that the solution fails gives no grade, and shows th
   expect(await gradeOf(learner)).toBe('checks')
   const { result } = await test.json<Submission>(learner, 'GET', `${path}/submissions/${submission}`)
   expect(result).toMatchObject({ isHeld: true, points: 0 })
+})
+
+it('[SC134] a line of grading.yaml that may be meant for a learner leaves the work that it could change ungraded', async () => {
+  const { id, gradeOf } = await openClass()
+  const join = (name: string) => test.addPerson('learner', id, name)
+  const [misspelt, neighbour, twin] = [await join('Learner Late'), await join('Learner 8'), await join('Learner Twin')]
+  await join('Learner Twin')
+  for (const who of [misspelt, twin]) await addGraded(test, id, who, { points: 2 })
+  expect([await gradeOf(misspelt), await gradeOf(twin)]).toEqual([2, 'name'])
+  test.time += 2 * DAY
+  for (const who of [misspelt, neighbour]) await addGraded(test, id, who)
+  expect([await gradeOf(misspelt), await gradeOf(neighbour)]).toEqual(['name', 5.5])
 })
 
 it('[SC135] [SC136] the files say what is not final, and Moodle’s has only what it accepts and learners may see', async () => {

@@ -203,9 +203,14 @@ it('[SC37] [SC39] `faultline grade` takes extra time from the school’s table, 
     return faultline(dir, 'grade', 'counted', '--times', 'own.csv', '--out', 'out')
   }
 
+  expect(await faultline(dir, 'grade', 'work.tar.gz', '--out', 'out')).toMatchObject({ code: 0 })
+  const { points } = (await sat.detail()).result!
+  expect(JSON.parse(read('out/results.json')).results).toMatchObject([{ points, attempts: [{}] }])
+
+  fs.rmSync(path.join(dir, 'faultline-class.json'))
   expect(await gradeWith('5')).toMatchObject({ code: 0 })
   const [result] = JSON.parse(read('out/results.json')).results
-  expect(result).toMatchObject({ points: (await sat.detail()).result!.points, attempts: [{}] })
+  expect(result).toMatchObject({ points, attempts: [{}] })
   expect(await replayEvidence(read(`out/evidence/${result.evidence}.json`), dir)).toMatchObject({ repeated: true })
   expect(await gradeWith('4')).toMatchObject({ code: 1, stderr: expect.stringContaining('that nothing confirms') })
   expect(await gradeWith('five')).toMatchObject({ code: 2, stderr: expect.stringContaining('own.csv:2: "five"') })

@@ -41,6 +41,11 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     progress: ['src/page/stores/progress-file.ts', 'contentSchema'],
     progressVersion: ['src/page/stores/progress-file.ts', 'VERSION'],
   },
+  'class-download': {
+    rulesPath: ['src/grading/intake/school-download.ts', 'CLASS_RULES_FILE'],
+    class: ['src/school/download/format.ts', 'classRulesSchema'],
+    learner: ['src/school/download/format.ts', 'learnerRulesSchema'],
+  },
   'record-read': { record: ['src/grading/intake/sorting.ts', 'recordSchema'] },
   sitting: { sitting: ['src/contract/sitting.ts', 'sittingRecordSchema'] },
   editions: {

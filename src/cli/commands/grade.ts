@@ -21,12 +21,13 @@ import { writeGradesIntoTable, type FilledGradebook } from '../../grading/gradeb
 import { gradebookFiles } from '../../grading/gradebook/write.ts'
 import { readWrittenGrades, WRITTEN_GRADES_FILE, type WrittenGrades } from '../../grading/gradebook/written-grades.ts'
 import { staleGradebooks, writeResults } from '../../grading/write-results.ts'
+import { openSchoolDownload } from '../../grading/intake/school-download.ts'
 import { selectLearnerFiles } from '../../grading/learner-files.ts'
 import { locateMistakes } from '../../grading/locate-mistakes.ts'
 import { buildCodeListings } from '../../grading/report/code-listing.ts'
 import { feedbackZips } from '../../grading/report/feedback.ts'
 import { reportPages } from '../../grading/report/pages.ts'
-import { withSchemeTotals, type Report } from '../../grading/report/report.ts'
+import type { Report } from '../../grading/report/report.ts'
 import type { Results } from '../../grading/results.ts'
 import { listSolutionJobs, listUnusedWithheldChecks } from '../../grading/solutions.ts'
 import { computeStandings } from '../../grading/standings.ts'
@@ -49,7 +50,7 @@ export interface GradeCommand extends ClassInputs, BatchOptions {
 export async function gradeCommand(place: string, options: GradeCommand): Promise<number> {
   const { out } = options
   const scratch = await mkdtemp(path.join(tmpdir(), 'faultline-class-'))
-  const group = await readClass(place, options, scratch).finally(() => rm(scratch, { recursive: true, force: true }))
+  const group = await openClass(place, options, scratch).finally(() => rm(scratch, { recursive: true, force: true }))
   const { learners, attempts, rules, gradebook } = group
   const solutions = options.proof === false ? [] : listSolutionJobs(group)
   const work = [...solutions, ...attempts]
@@ -94,7 +95,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
       rules.groups,
     ),
   }
-  const results = withSchemeTotals(unweighted, rules.withheld)
+  const results = group.conclude(unweighted)
   const evidence = await addEvidence(results, byKey)
   const report: Report = {
     results,
@@ -153,6 +154,12 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     printLine(`Feedback for the learners: ${paths(feedback)}`)
   }
   return ungraded.length + problems.length > 0 ? FAILED : OK
+}
+
+async function openClass(place: string, inputs: ClassInputs, scratch: string): Promise<Class> {
+  const download = await openSchoolDownload(place, scratch)
+  if (download === undefined) return readClass(place, inputs, scratch)
+  return (await import('../../school/download/read.ts')).readDownloadedClass(download, inputs)
 }
 
 function fillGradebook(

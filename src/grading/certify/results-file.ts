@@ -21,6 +21,7 @@ const rowSchema = z.object({
   lesson: z.string(),
   points: z.number(),
   pointsMax: z.number(),
+  checked: z.object({ points: z.number(), pointsMax: z.number() }).optional(),
   evidence: z.string(),
   attempts: z.array(z.object({ place: z.string().optional() })).default([]),
   best: z
@@ -50,5 +51,6 @@ export async function readResults(folder: string): Promise<ClassResults> {
   const grade = `npx faultline grade SUBMISSIONS --out ${folder}`
   const results = await readJson(path.join(folder, 'results.json'), resultsSchema, `Write it again: ${grade}`)
   if (results === null) throw new UsageError(`${folder} has no results.json. Grade first: ${grade}`)
-  return results
+  // A school's marks and bonus play no part in a certificate.
+  return { ...results, results: results.results.map((row) => ({ ...row, ...row.checked })) }
 }

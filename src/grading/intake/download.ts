@@ -8,7 +8,7 @@ import { unzip } from '../../node/archive/zip.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { UnusedInput } from './unused-inputs.ts'
 
-const MAX_BYTES = 2000 * 1024 * 1024
+export const MAX_DOWNLOAD_BYTES = 2000 * 1024 * 1024
 const MAX_FILES = 200_000
 
 const isInside = (name: string): boolean => name.split('/').every((part) => !/^\.{0,2}$|\0|^[a-z]:$/i.test(part))
@@ -21,10 +21,10 @@ export async function unpackDownload(file: string, place: string, folder: string
   }
   let [bytes, files] = [0, 0]
   const selection: Selection = {
-    maxBytes: MAX_BYTES,
+    maxBytes: MAX_DOWNLOAD_BYTES,
     skipped: (name) => leave(name, 'it is a link, not a file'),
     wants(name, size) {
-      if ((bytes += size) > MAX_BYTES) throw tooLarge(MAX_BYTES)
+      if ((bytes += size) > MAX_DOWNLOAD_BYTES) throw tooLarge(MAX_DOWNLOAD_BYTES)
       if (++files > MAX_FILES) throw new Error(`it holds more than ${MAX_FILES} files`)
       if (!isInside(name)) leave(name, 'its name leads out of the folder')
       return isInside(name) && !name.split('/').some(isJunkFile)

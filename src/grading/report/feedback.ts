@@ -4,12 +4,11 @@ import { packTar } from 'modern-tar'
 import { failureLines } from '../../contract/failure-text.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { createZip } from '../../node/archive/zip.ts'
-import type { Groups } from '../groups.ts'
-import type { Submission } from '../intake/submissions.ts'
+import type { GroupLookup } from '../groups.ts'
 import { formatOwnerLabel } from '../intake/owner-from-file-name.ts'
 import type { Upload } from '../intake/uploads.ts'
 import { summariseGradedChecks } from '../results.ts'
-import type { Learner } from '../roster/match-uploads.ts'
+import type { Delivery, Learner } from '../roster/match-uploads.ts'
 import { learnerPage } from './learner.ts'
 import { byLearner, toLearnerFileName, type LearnerResults, type Report } from './report.ts'
 
@@ -21,13 +20,13 @@ const FOR_PARTNERS = 'feedback-group-members.zip'
 export async function feedbackZips(
   report: Report,
   learners: readonly Learner[],
-  groups: Groups,
+  groups: GroupLookup,
 ): Promise<Record<string, Uint8Array>> {
   const zips = new Map<string, Record<string, string | Uint8Array>>()
   const results = new Map(byLearner(report.results).map((own) => [own.name, own]))
   for (const { name, submissions } of learners) {
     // A platform takes feedback for each submission. Without one, a learner gets one page for each download.
-    const keyOf = ({ uploads: [upload] }: Submission): string =>
+    const keyOf = ({ uploads: [upload] }: Delivery): string =>
       `${upload!.download.name}/${upload!.owner.platform === '' ? '' : formatOwnerLabel(upload!.owner)}`
     for (const together of Map.groupBy(submissions, keyOf).values()) {
       const own = only(results.get(name)!, lessonsIn(together))
@@ -50,7 +49,7 @@ export async function feedbackZips(
   return Object.fromEntries([...zips].map(([name, files]) => [name, createZip(files)]))
 }
 
-const lessonsIn = (submissions: readonly Submission[]): Set<string> =>
+const lessonsIn = (submissions: readonly Delivery[]): Set<string> =>
   new Set(submissions.flatMap(({ found, rejected }) => [...found, ...rejected].map(({ lesson }) => lesson)))
 
 function only({ name, standings, ungraded, excused }: LearnerResults, lessons: ReadonlySet<string>): LearnerResults {

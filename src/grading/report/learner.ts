@@ -1,7 +1,7 @@
 import { failureLines } from '../../contract/failure-text.ts'
 import type { PlaceInTotal } from '../../contract/scheme.ts'
 import { plural } from '../../lib/plural.ts'
-import { passes, type GradedAttempt } from '../best-attempt.ts'
+import { passes, roundPoints, type GradedAttempt } from '../best-attempt.ts'
 import type { Grade } from '../grader.ts'
 import { timeText } from '../lateness/dates.ts'
 import { hasTime } from '../lateness/attempt-timing.ts'
@@ -70,17 +70,23 @@ export function renderStandingTags({ best, override }: Standing): Part {
 
 function standingOf(
   report: Report,
-  { lesson, best, attempts, override }: Standing,
+  { lesson, points, best, attempts, override, bonus = 0 }: Standing,
   placeOf: (place: string) => string,
 ): Part {
   if (!best) return html`<p class="soft">The instructor has set these points.</p>`
   const { grade } = best
   const { listings, more } = grade.sitting ? { listings: [], more: 0 } : report.codeOf(best.key)
+  const earned = roundPoints(grade.points + (best.marks ?? 0))
   const sentences = [
     override && `The instructor has set these points. Without the override, it would be ${best.counted}.`,
+    best.marks !== undefined && `Marking added ${plural(best.marks, 'point')}.`,
     !override &&
-      best.counted < grade.points &&
-      `The checks gave ${plural(grade.points, 'point')}. ${percent(1 - best.counted / grade.points)} was deducted for lateness.`,
+      best.counted < earned &&
+      `The ${best.marks ? 'work earned' : 'checks gave'} ${plural(earned, 'point')}. ${percent(1 - best.counted / earned)} was deducted for lateness.`,
+    !override &&
+      roundPoints(points - bonus) > best.counted &&
+      'A sitting that did not pass earned more, and the grade has its points.',
+    bonus > 0 && `The grade includes a bonus of ${plural(bonus, 'point')}.`,
     ...best.notes,
     ...(grade.sitting?.notes ?? []),
   ].filter(Boolean)

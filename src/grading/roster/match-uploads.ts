@@ -5,8 +5,13 @@ import type { Submission } from '../intake/submissions.ts'
 import { createPersonLookup, nameKey } from './match-names.ts'
 import type { Person, Roster } from './roster.ts'
 
+/** What one owner has in one download, as far as telling learners apart and giving feedback need it. */
+export interface Delivery extends Pick<Submission, 'uploads' | 'rejected'> {
+  found: { lesson: string }[]
+}
+
 /** One person, with everything that they have submitted. */
-export interface Learner {
+export interface Learner<S extends Delivery = Delivery> {
   /** Unique in the class. */
   name: string
   /** The real name, if a roster or Moodle gives it. */
@@ -14,18 +19,18 @@ export interface Learner {
   person?: Person
   /** What grading.yaml and tables of times may call them. */
   ids: string[]
-  submissions: Submission[]
+  submissions: S[]
 }
 
 /** [GR3] The learners of a class: those who have submitted something, and the rest of the roster. */
-export class Learners {
-  readonly all: Learner[]
+export class Learners<S extends Delivery = Delivery> {
+  readonly all: Learner<S>[]
   /** The names that several learners share. */
   readonly shared: string[]
   /** Finds everybody whom a name, login, address, number or file name could mean. */
   readonly named: (text: string) => Learner[]
 
-  constructor(submissions: readonly Submission[], roster: Roster) {
+  constructor(submissions: readonly S[], roster: Roster) {
     const namesakes = moodleNamesakes(submissions)
     const prefixes = commonPrefixes(
       submissions
@@ -33,7 +38,7 @@ export class Learners {
         .filter(({ platform }) => platform === '')
         .map(({ name }) => name),
     )
-    const keyOf = (submission: Submission): Person | string => {
+    const keyOf = (submission: Delivery): Person | string => {
       const owner = ownerOf(submission)
       const identified = roster.identified(owner)
       if (identified) return identified
@@ -67,9 +72,9 @@ export class Learners {
   }
 }
 
-const ownerOf = ({ uploads }: Submission): Owner => uploads[0]!.owner
+const ownerOf = ({ uploads }: Delivery): Owner => uploads[0]!.owner
 
-function learnerOf(key: Person | string, submissions: Submission[]): Learner {
+function learnerOf<S extends Delivery>(key: Person | string, submissions: S[]): Learner<S> {
   const uploads = submissions.flatMap((submission) => submission.uploads)
   const aliases = uploads.flatMap(({ owner, place, isFolder }) => [
     formatOwnerLabel(owner),
@@ -89,7 +94,7 @@ function learnerOf(key: Person | string, submissions: Submission[]): Learner {
  * An assignment has one number for each learner, so two numbers for one lesson are two people, and two for two lessons
  * may be one.
  */
-function moodleNamesakes(submissions: readonly Submission[]): Set<string> {
+function moodleNamesakes(submissions: readonly Delivery[]): Set<string> {
   const entries = submissions
     .filter((one) => ownerOf(one).platform === 'moodle')
     .flatMap((one) =>

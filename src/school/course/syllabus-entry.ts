@@ -2,8 +2,8 @@ import type { LessonScheme } from '../../contract/scheme.ts'
 import type { CountsFor } from '../../contract/school-lessons.ts'
 import type { Decision, Policy } from '../../contract/school-teach.ts'
 
-/** What grading.yaml says about one learner in one lesson. */
-export type YamlDecision = Partial<Decision> & { seed?: number }
+/** What grading.yaml says about one learner in one lesson. `doubt`: the hand-ins that a line of unclear owner could change. */
+export type YamlDecision = Partial<Decision> & { seed?: number; doubt?: 'all' | 'late' }
 
 /** All that grades need to know about a lesson. The database keeps it, so that it outlives the lesson's files. */
 export interface SyllabusEntry {

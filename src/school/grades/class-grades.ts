@@ -7,8 +7,9 @@ import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
 import { NO_FACTS, readFacts, type LearnerFacts } from './facts.ts'
 import { LearnerCache } from './learner-cache.ts'
-import { loadClassRules, matchYamlDecisions, type LessonRules, type YamlDecisions } from './class-policies.ts'
+import { loadClassRules, type LessonRules } from './class-policies.ts'
 import { computeStanding } from './standing.ts'
+import { matchYamlDecisions, type YamlDecisions } from './written-decisions.ts'
 
 /** The grades of a whole class. Each row has a standing for each lesson, in the same order. */
 export interface ClassGrades {

@@ -6,6 +6,7 @@ import type { LessonStanding } from '../../contract/school.ts'
 import { rescalePoints, roundPoints } from '../../grading/best-attempt.ts'
 import type { Timing } from '../../grading/lateness/attempt-timing.ts'
 import { daysAfter } from '../../grading/lateness/deadline.ts'
+import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
 import { computeLessonGrade, type LessonTerms, type Work } from '../../grading/lesson-grade.ts'
 import { addDays } from '../../lib/time-zone.ts'
 import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
@@ -35,6 +36,8 @@ export function computeLateness(
 /** `place` is the id of the submission. */
 export interface SchoolWork extends Work {
   doubt: Doubt | undefined
+  /** Its learner has handed in other work since, which was no later. */
+  isReplaced: boolean
   summary: Summary
 }
 
@@ -60,6 +63,8 @@ export function gatherGradeInputs(
   const usualDue = policy.due === null || extraDays === 0 ? policy.due : addDays(policy.due, extraDays, timeZone)
   const due = usualDue === null ? null : Math.max(usualDue, decision.extension ?? written.extension ?? 0)
   const timingOf = ({ at }: HandIn): Timing => computeLateness(at, due, timeZone, decision.late ?? written.late)
+  const mayBeMeant = (timing: Timing): boolean =>
+    written.doubt === 'all' || (written.doubt === 'late' && creditAfterPenalty(timing, policy) < 1)
 
   const answered = handIns.filter((one): one is Answered => one.summary !== null)
   const works = answered.flatMap((handIn, i): SchoolWork[] => {
@@ -73,9 +78,9 @@ export function gatherGradeInputs(
     const mark = rubric && markOf(facts, id)
     const work = {
       ...timing,
-      ...{ place: id, key: fingerprint, summary, isFree: summary.isFree },
+      ...{ place: id, key: fingerprint, summary, isFree: summary.isFree, isReplaced },
       grade: hasRun(handIn) ? { points: scaled(summary.points), sitting } : null,
-      doubt: doubtOf(handIn, isReplaced),
+      doubt: doubtOf(handIn, isReplaced) ?? (mayBeMeant(timing) ? 'name' : undefined),
       marks: mark ? pointsOfMark(rubric, mark) : undefined,
     }
     return [work]

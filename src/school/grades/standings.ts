@@ -5,8 +5,9 @@ import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import { NO_FACTS, readFacts, type Facts } from './facts.ts'
-import { loadClassRules, matchYamlDecisions } from './class-policies.ts'
+import { loadClassRules } from './class-policies.ts'
 import { computeStanding } from './standing.ts'
+import { matchYamlDecisions } from './written-decisions.ts'
 
 /** One member's grade in one lesson, with the facts from which it follows. */
 export interface ExplainedStanding {

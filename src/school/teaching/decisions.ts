@@ -101,7 +101,7 @@ export const DECISION_ROUTES = [
     async handle(call): Promise<LearnerInLesson> {
       const [user, lesson] = [(await requireLearnerParam(call)).id, requireSyllabusEntryParam(call).id]
       const explained = await loadExplainedStanding(call.school, call.inClass.id, user, lesson)
-      const { seed: _seed, ...written } = explained.written
+      const { seed: _seed, doubt: _doubt, ...written } = explained.written
       return {
         standing: explained.standing,
         decision: decisionIn(explained),

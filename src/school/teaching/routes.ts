@@ -1,5 +1,5 @@
+import { ALL_WORK_ROUTE } from '../download/route.ts'
 import { ACCOMMODATION_ROUTE } from './accommodations.ts'
-import { ALL_WORK_ROUTE } from './download-submissions.ts'
 import { CHECK_RUN_ROUTE } from './check-runs.ts'
 import { DECISION_ROUTES } from './decisions.ts'
 import { GRADEBOOK_ROUTES } from './gradebook.ts'
