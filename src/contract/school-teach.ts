@@ -195,6 +195,7 @@ export interface Attention {
     | 'overtaken'
     | 'held'
     | 'unmarked'
+    | 'no-deadline'
     | 'waiting'
     | 'doubt'
     | 'not-handed-in'

@@ -4,7 +4,7 @@ import type { ExplainedTotal } from '../../src/contract/scheme.ts'
 import type { Effect } from '../../src/contract/school-actions.ts'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
 import { COUNTS_FOR } from '../../src/contract/school-lessons.ts'
-import type { GradePage } from '../../src/contract/school-teach.ts'
+import type { ClassOverview, GradePage } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
@@ -71,6 +71,14 @@ it('[SC110] a lesson without a deadline counts for everybody once it opens, so s
     [first + 1, first + maxOf(SECOND)],
     [first, first + maxOf(SECOND)],
   ])
+})
+
+it('[SC115] says that lessons which seem never to have been assigned count as 0', async () => {
+  const { id, path, instructor, learner } = await classWithRules({ [LESSON]: { due: test.time + DAY }, [SECOND]: {} })
+  const attention = async () => (await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention
+  expect(await attention()).toMatchObject([{ kind: 'no-deadline', text: expect.stringContaining('0 in every total') }])
+  await addGraded(test, id, learner, { lesson: SECOND })
+  expect(await attention()).toEqual([])
 })
 
 it('[SC106] [SC114] withdrawing a lesson shows what each choice does, and does that', async () => {

@@ -50,6 +50,10 @@ async function waitForGrade(who: Person, lesson: string): Promise<LessonStanding
 
 it('a school of release 1.1.0 has the same groups, marks, held results, defences and sittings', async () => {
   expect([test.change.grades, test.report]).toEqual([[], ''])
+  expect(test.upgrade).toMatchInlineSnapshot(`
+    "This version of Faultline changes 1 total:
+      Spring, Learner Three, total: from no total to 0 of 48. Lessons without a deadline now count for everybody."
+  `)
   // Some responses say how much time is left.
   const reopenedAt = test.time
   onTestFinished(() => void (test.time = reopenedAt))

@@ -27,6 +27,7 @@ import { buildSchoolSite } from '../../school/site.ts'
 import { startGrading } from '../../school/submissions/grading.ts'
 import { requeueOrphans } from '../../school/submissions/orphans.ts'
 import { applyChange } from '../../school/course/change.ts'
+import { applyUpgrade } from '../../school/upgrades/from-1-1.ts'
 import { finishUpgrades } from '../../school/upgrades/run.ts'
 import { warmGradeCache } from '../../school/teaching/warm-grade-cache.ts'
 import { announceChange } from './serve-change.ts'
@@ -76,10 +77,11 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
     { ifOutdated: options.dryRun ? 'refuse' : 'upgrade', say },
   )
   running.defer(() => school.close())
-  const change = await announceChange(school, options, say)
+  const { change, upgrade } = await announceChange(school, options, say)
   if (options.dryRun) return OK
   const site = await buildSchoolSite(folder, data, { solutions: options.solutions ?? false, local: !options.url }, say)
   running.defer(await serveCourse(school, courseDigest(course, options.randomRuns)))
+  if (upgrade) await applyUpgrade(school, upgrade)
   await applyChange(school, change)
   await finishUpgrades(school, say)
   if (backups !== undefined) {

@@ -1,26 +1,42 @@
 import { plural } from '../../lib/plural.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import type { CourseChange } from './change.ts'
-import { changeText } from './grade-changes.ts'
+import { changeText, type GradeChange } from './grade-changes.ts'
 
 const MAX_LISTED_GRADES = 30
 
-/** Returns a line for each changed grade, under a heading that begins with `verb`. */
-export function listGradeChanges(
-  verb: string,
-  { grades, classes }: Pick<CourseChange, 'grades' | 'classes'>,
+type Change = Pick<GradeChange, 'classId' | 'learner' | 'why'>
+
+/** Returns a line for each change, under the heading. */
+export function listChanges<T extends Change>(
+  heading: string,
+  changes: readonly T[],
+  classes: CourseChange['classes'],
+  describe: (change: T) => string,
 ): string[] {
-  if (grades.length === 0) return []
+  if (changes.length === 0) return []
   const className = (id: string): string => classes.find((one) => one.id === id)!.name
-  const unlisted = grades.length - MAX_LISTED_GRADES
+  const unlisted = changes.length - MAX_LISTED_GRADES
   return [
-    `${verb} ${plural(grades.length, 'grade')}:`,
-    ...grades
+    heading,
+    ...changes
       .slice(0, MAX_LISTED_GRADES)
-      .map((one) => `  ${className(one.classId)}, ${one.learner.name}, ${one.lesson}: ${changeText(one)}. ${one.why}`),
+      .map((one) => `  ${className(one.classId)}, ${one.learner.name}, ${describe(one)}. ${one.why}`),
     ...(unlisted > 0 ? [`  and ${unlisted} more. Each class's History has them all.`] : []),
   ]
 }
+
+/** The same for grades, under a heading that begins with `verb`. */
+export const listGradeChanges = (
+  verb: string,
+  { grades, classes }: Pick<CourseChange, 'grades' | 'classes'>,
+): string[] =>
+  listChanges(
+    `${verb} ${plural(grades.length, 'grade')}:`,
+    grades,
+    classes,
+    (one) => `${one.lesson}: ${changeText(one)}`,
+  )
 
 /** [SC8] What to tell whoever starts the school; '' if there is nothing. */
 export function formatCourseChange(change: CourseChange): string {

@@ -3,7 +3,7 @@ import { plural } from '../../lib/plural.ts'
 import { toPerson } from '../classes/learners.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
 import { hasPassedDeadline } from '../grades/release.ts'
-import { awaitsMarks, hasOutdatedMark } from '../grades/totals.ts'
+import { awaitsMarks, hasOutdatedMark, sumStandings } from '../grades/totals.ts'
 import { findPointsWithoutOverride } from '../regrades/overtaken.ts'
 import type { School } from '../school.ts'
 
@@ -63,5 +63,22 @@ export async function listGradeWarnings(
     if (unmarked === 0 && waitsForRelease && (due === null || hasPassedDeadline(due, school.now())))
       items.push({ kind: 'held', lesson, text: `The results of “${title}” are held back, and in nobody’s total.` })
   }
-  return items
+  return [...items, ...listUnassigned(grades, school.now())]
+}
+
+/** Where some lessons have deadlines, those without one that nobody has touched were probably never assigned. */
+function listUnassigned({ lessons, rows }: ClassGrades, now: number): Attention[] {
+  if (lessons.every(({ blank }) => blank.due === null)) return []
+  const { places } = sumStandings(
+    lessons.map(({ blank }) => blank),
+    0,
+    now,
+  )
+  const unused = lessons.filter(
+    ({ blank }, i) =>
+      blank.due === null && places[i] === 'counted' && rows.every(({ facts }) => !facts.has(blank.lesson)),
+  )
+  if (unused.length === 0) return []
+  const which = unused.length === 1 ? `“${unused[0]!.blank.title}” has` : `${unused.length} lessons have`
+  return [{ kind: 'no-deadline', text: `${which} neither a deadline nor any work, which counts as 0 in every total.` }]
 }

@@ -8,6 +8,7 @@ import { getEmbeddedDatabasePath } from '../../../src/school/ops/data-folder.ts'
 import { claimCourse, courseDigest } from '../../../src/school/ops/served-course.ts'
 import { ROUTES } from '../../../src/school/routes.ts'
 import { openSchool, readSchoolCourse } from '../../../src/school/school.ts'
+import { applyUpgrade, formatUpgrade, planUpgrade } from '../../../src/school/upgrades/from-1-1.ts'
 import { finishUpgrades } from '../../../src/school/upgrades/run.ts'
 import { faultline, folder } from '../../cli/faultline.ts'
 import { TestSchool } from '../../school/fixture.ts'
@@ -28,6 +29,8 @@ class UpgradedSchool extends TestSchool {
   change!: CourseChange
   /** What it said about the school's records. */
   report = ''
+  /** What the owner is told first, unless the school is from release 0.1. */
+  upgrade = ''
 }
 
 /** Opens a released school for the tests around the call, a minute after it stopped. */
@@ -50,6 +53,11 @@ export function useReleasedSchool(
     test.school = await openSchool({ folder: getEmbeddedDatabasePath(data) }, { course, log, now: () => test.time })
     test.app = createApp(test.school, origin, ROUTES)
     test.change = await planChange(test.school, { seconds: 300 })
+    const upgrade = await planUpgrade(test.school, test.change)
+    if (upgrade) {
+      test.upgrade = formatUpgrade(upgrade)
+      await applyUpgrade(test.school, upgrade)
+    }
     await claimCourse(test.school.db, courseDigest(course), true)
     await applyChange(test.school, test.change)
     await finishUpgrades(test.school, (text) => (test.report += text))

@@ -29,6 +29,7 @@ const MEANINGS: Partial<Record<Attention['kind'], Meaning>> = {
 /** What to do, where no button can do it all. */
 const ADVICE: Partial<Record<Attention['kind'], string>> = {
   'faulty-checks': 'Once the check is corrected and the school restarted, regrade the lesson.',
+  'no-deadline': 'Make the lessons that you do not assign practice, or give them a date.',
   overtaken: 'Remove the points by hand, or save the decision again with a comment to keep them.',
   'work-elsewhere': 'An instructor of both classes can move it here. If that class is over, archive it instead.',
   'grading-yaml': 'Correct the name in that file, or make the exception in the learner’s cell.',
@@ -124,6 +125,8 @@ function useActionFor(
       return ['Mark it', () => show('marking', { marking: { lesson, learner: '' } })]
     case 'held':
       return [canEdit ? 'Release them…' : 'Open the scheme', () => show('scheme')]
+    case 'no-deadline':
+      return ['Open the scheme', () => show('scheme')]
     case 'copied-rules':
       return ['Check the dates', () => show('dates')]
     case 'unearned-badges':

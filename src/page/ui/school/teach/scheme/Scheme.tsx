@@ -60,6 +60,10 @@ export function Scheme() {
     reloadScheme()
     reload()
   }
+  const undated = saved.lessons.filter(
+    ({ lesson, due, counts, isRetired }) =>
+      due === null && !isRetired && (edits.lessons?.[lesson]?.counts ?? counts) === 'normal',
+  )
   const badWeight = findBadWeight(edits, saved)
   const dialog = { path, saved, onSaved, onClose: () => setAsked(null) }
   return (
@@ -76,8 +80,17 @@ export function Scheme() {
           onChange={({ target }) => setDropLowest(target.valueAsNumber)}
         />
         <p className={common.aside}>
-          A total adds up the lessons that are due and released. A weight multiplies a lesson’s points and its maximum.
+          A total adds up the lessons that are released, and that are due or have no deadline. A weight multiplies a
+          lesson’s points and its maximum.
         </p>
+        {canEdit && undated.length > 1 && undated.length < saved.lessons.length && (
+          <Button
+            size="sm"
+            onPress={() => setEdits(undated.reduce((all, one) => withEdit(all, one, { counts: 'practice' }), edits))}
+          >
+            Make the {undated.length} lessons without a deadline practice
+          </Button>
+        )}
       </div>
       <div className={styles.scroller} role="group" aria-label="The scheme" tabIndex={0}>
         <table className={styles.table}>
