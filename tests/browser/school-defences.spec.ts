@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import { readFiles } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { DEFENDED } from '../school/defence-class.ts'
+import { DEFENCE, DEFENDED } from '../school/defence-class.ts'
 import { look } from './look.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
 import { review } from './school-review.ts'
@@ -73,6 +73,7 @@ test('[DF20] [DF23] [DF24] [DF27] an instructor holds a defence, and replays its
   await look(ada, 'proof')
   await ada.getByRole('button', { name: /^Submit/ }).click()
   await expect(ada.getByText('Challenge 2 of 2')).toBeVisible()
+  await asUser(owner, 'PUT', `/api/classes/${id}/scheme`, { lessons: { [DEFENCE]: { release: 'at-once' } } })
   await press(ada, 'Skip this challenge')
   await expect(ada.getByText(/^You scored [01] of 2 points/)).toBeVisible(SLOW)
   await expect(ada.getByRole('heading', { name: 'The candidate’s proof' })).toBeVisible()

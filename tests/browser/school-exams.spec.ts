@@ -39,6 +39,7 @@ async function look(page: Page, name: string): Promise<void> {
 async function newClass(name: string): Promise<{ id: string; link: string }> {
   const { id } = await asUser<{ id: string }>(owner, 'POST', '/api/classes', { name })
   const { link } = await asUser<{ link: string }>(owner, 'POST', `/api/classes/${id}/invitations`, { role: 'learner' })
+  await asUser(owner, 'PUT', `/api/classes/${id}/scheme`, { lessons: { [EXAM]: { release: 'at-once' } } })
   return { id, link }
 }
 

@@ -1,9 +1,10 @@
 import fs from 'node:fs'
+import type { Account } from '../../src/contract/school.ts'
 import { EXAM } from '../school/tiny-exam.ts'
 import { violations } from './axe.ts'
 import { code, editorReady, LAPTOP, openLesson, PHONE, replaceFile, SLOW } from './page.ts'
 import { examCourse, examRunning, passExam, readTask, repair } from './school-exam.ts'
-import { join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
+import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.describe.configure({ timeout: 400_000 })
@@ -85,6 +86,8 @@ test('[SC10] [SC15] [SC26] [SC27] [SC34] from an invitation to a certificate tha
   await expect(link(other, 'Your signed certificates')).toBeVisible()
   await look(other, 'grades')
 
+  const { classes } = await asUser<Account>(owner, 'GET', '/api/account')
+  await asUser(owner, 'PUT', `/api/classes/${classes[0]!.id}/scheme`, { lessons: { [EXAM]: { release: 'at-once' } } })
   await passExam(other)
   await look(other, 'result')
   await link(other, 'Your signed certificates').click()

@@ -86,11 +86,8 @@ test('[SC1] [SC72] people join by a link, come back with a passkey or a code, an
 test('[SC70] [SC73] [SC74] on a shared computer, a learner joins with a password, and leaves nothing behind', async ({
   browser,
 }) => {
-  const { id, link } = await newClass('Lab', 'learner', 'Name,Student number\nLearner Two,1002')
+  const { id } = await newClass('Lab', 'learner', 'Name,Student number\nLearner Two,1002')
   const page = await newDevice(browser)
-  await page.goto(link)
-  await expect(page.getByText('open the personal link')).toBeVisible()
-  await review(page, 'roster-only')
   await owner.goto(`${school.origin}/#/school/teach/${id}/people`)
   await owner.reload()
   await button(owner, 'Personal link for Learner Two').click()

@@ -13,7 +13,7 @@ import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
 
 const EXAM = '08-capstone/04-exam'
-const test = useSchool([LESSON, EXAM])
+const test = useSchool([LESSON, EXAM], { 'grading.yaml': 'lessons:\n  04-exam: {attempts: 3, release: at-once}\n' })
 
 const open = (address: string) => test.send(null, 'GET', address.replace(ORIGIN, ''))
 const offers = (who: Person, path: string) => test.json<Offer[]>(who, 'GET', `${path}/offers`)

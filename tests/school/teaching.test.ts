@@ -133,6 +133,7 @@ it('[SC24] gives the instructor the code, with the withheld checks for a submiss
 
 it('[SC25] dates, extensions, overrides and excuses change the grade at once', async () => {
   const { id, instructor, learner, path } = await smallClass(test)
+  await test.releaseAtOnce(id, LESSON)
   await addGraded(test, id, learner, { points: 10, pointsMax: MAXIMUM })
   const standing = async () => (await test.json<LessonStanding[]>(learner, 'GET', `${path}/standings`))[0]
   const decide = (decision: Partial<Decision>) =>
