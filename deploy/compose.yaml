@@ -28,7 +28,6 @@ services:
       - course
       - --withheld=withheld
       - --data=/data
-      - --backups=/data/backups
       - --host=0.0.0.0
       - --url=https://${SCHOOL_HOST:?}
       - --trust-proxy=1

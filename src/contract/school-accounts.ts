@@ -15,6 +15,10 @@ export interface SignInMethods {
   recoveryCodes: number
   /** Null if the school has none. */
   provider: { name: string; isLinked: boolean } | null
+  /** [SC141] Nothing but recovery codes can sign them in. */
+  hasOnlyCodes: boolean
+  /** [SC140] They have signed in within the last minutes. */
+  canChange: boolean
 }
 
 /** [SC71] The college's OpenID provider, as its owner has registered it. The client's secret is never sent. */

@@ -27,7 +27,7 @@ export interface SignInResponse {
   /** Sent as a bearer token. No cookie is needed, so a session also works in another site's frame. */
   token: string
   account: Account
-  /** Only for a new account. They are never shown again. */
+  /** Only for a new account, and for one whose last way in was the code just used. They are never shown again. */
   recoveryCodes?: string[]
 }
 

@@ -13,6 +13,8 @@ export interface Jobs {
   passback: { column: string; user: string }
   /** Where a platform lists the columns of a class's course. */
   columns: { classId: string; platform: string; url: string; scope: string }
+  /** One that a restored backup may lack. */
+  deletion: { id: string; account: string; isErasure: boolean }
 }
 
 /** A job whose worker has died returns to its queue once its heartbeat is overdue. */
@@ -22,6 +24,7 @@ const QUEUES: Record<keyof Jobs, Omit<QueueOptions, 'name'>> = {
   defence: { heartbeatSeconds: 15, expireInSeconds: 2 * 3600, retryLimit: 20, retryDelay: 2 },
   passback: { heartbeatSeconds: 15, retryLimit: 30, retryDelay: 10, retryBackoff: true, retryDelayMax: 3600 },
   columns: { policy: 'short', heartbeatSeconds: 15, retryLimit: 2, retryDelay: 60 },
+  deletion: { heartbeatSeconds: 15, retryLimit: 20 },
 }
 
 export interface Queue {

@@ -1,12 +1,11 @@
 import type { Logger } from 'pino'
 import { loadGradedLessons, warnOfCourseProblems } from '../grading/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../grading/grading-yaml.ts'
-import { isUpToDate, migrate } from './database/migrate.ts'
+import { isOfEarlierVersion, migrate } from './database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from './database/open.ts'
 import type { Db } from './database/tables.ts'
 import { waitForEarlierVersion, waitForUpgrade } from './ops/earlier-version.ts'
 import { openQueue, type Queue } from './pg-boss.ts'
-import { UsageError } from '../contract/usage-error.ts'
 import { unprovedSyllabus, type Syllabus } from './course/syllabus.ts'
 import { summariseResults } from './upgrades/missing-facts.ts'
 import type { SchoolCourse } from './course/school-course.ts'
@@ -38,7 +37,9 @@ export async function readSchoolCourse(folder: string, withheldFolder?: string):
 
 interface Opening {
   /** What to do with a database that an earlier version has left. */
-  ifOutdated?: 'upgrade' | 'refuse' | 'wait'
+  ifOutdated?: 'upgrade' | 'wait'
+  /** Gets such a database before it is upgraded. */
+  beforeUpgrade?: (db: Db) => Promise<void>
   /** Is told why opening has to wait. By default, the log is. */
   say?: (text: string) => void
 }
@@ -46,17 +47,13 @@ interface Opening {
 export async function openSchool(
   place: DatabaseLocation,
   given: Pick<School, 'course' | 'log' | 'now'>,
-  { ifOutdated = 'upgrade', say = (text) => given.log.warn(text) }: Opening = {},
+  { ifOutdated = 'upgrade', beforeUpgrade, say = (text) => given.log.warn(text) }: Opening = {},
 ): Promise<School> {
   const database = await openDatabase(place, given.log)
   const prepare = async (): Promise<Queue> => {
-    if (ifOutdated === 'refuse' && !(await isUpToDate(database.db)))
-      throw new UsageError(
-        'this version of Faultline has not served this school yet, and a dry run may not upgrade its database. ' +
-          'Make a backup, and start it without --dry-run.',
-      )
     if (ifOutdated === 'wait') await waitForUpgrade(database.db, say)
     if ('url' in place) await waitForEarlierVersion(database.db, say)
+    if (await isOfEarlierVersion(database.db)) await beforeUpgrade?.(database.db)
     await migrate(database.db)
     await summariseResults(database.db)
     return openQueue(database, given.log)

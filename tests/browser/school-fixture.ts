@@ -55,7 +55,7 @@ export async function startSchool(
     async restart(changed) {
       await server.end()
       // The link says that it is ready.
-      server = await serve(changed, '--port', port, '--owner-link')
+      server = await serve(changed, '--port', port, '--owner-link', '--yes')
     },
     async stop() {
       await Promise.all(devices.splice(0).map((device) => device.close()))

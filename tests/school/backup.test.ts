@@ -3,9 +3,10 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { sql } from 'kysely'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { DEFAULT_TERMS, toDefenceId } from '../../src/contract/school-defences.ts'
-import { backUpDaily } from '../../src/school/backup/daily.ts'
+import { backUpDaily } from '../../src/school/backup/automatic.ts'
+import { repeatDeletions, saveDeletions } from '../../src/school/backup/deletions.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
 import { listSchoolTables } from '../../src/school/backup/schema.ts'
 import { writeBackup } from '../../src/school/backup/write.ts'
@@ -14,9 +15,11 @@ import { openDatabase, type DatabaseLocation } from '../../src/school/database/o
 import type { Db } from '../../src/school/database/tables.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { openQueue } from '../../src/school/pg-boss.ts'
+import { openSchool } from '../../src/school/school.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { folder } from '../cli/faultline.ts'
 import { LESSON, useSchool } from './fixture.ts'
+import { addGraded, smallClass } from './grades.ts'
 import { cloneDatabase } from './template.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -133,4 +136,35 @@ it('[SC59] keeps one backup a day for a week, and other files', async () => {
   for (let i = 0; i < 18; i++, test.time += DAY / 2) await backUpDaily(test.school, at('daily'))
   const days = [3, 4, 5, 6, 7, 8, 9].map((day) => `school-2027-01-0${day}.backup`)
   expect(fs.readdirSync(at('daily')).sort()).toEqual(['mine.backup', ...days])
+})
+
+it('[SC139] a restored school deletes again the accounts that were deleted after its backup', async () => {
+  const { id, learner: erased } = await smallClass(test, 'Erased')
+  const join = (name: string) => test.addPerson('learner', id, name)
+  const [kept, idle, returned, owner] = [
+    await join('Kept'),
+    await join('Idle'),
+    await join('Returned'),
+    await test.addPerson('owner'),
+  ]
+  for (const who of [erased, kept, returned]) await addGraded(test, id, who)
+  await test.json(returned, 'POST', '/api/account/deletion', { name: 'Returned' })
+  await test.school.db.updateTable('users').set({ deleted_at: null }).where('id', '=', returned.id).execute()
+  await writeBackup(test.school.db, at('kept/school.backup'))
+  for (const [name, who] of Object.entries({ Erased: erased, Kept: kept, Idle: idle }))
+    await test.json(who, 'POST', '/api/account/deletion', { name })
+  test.time++
+  await test.json(owner, 'DELETE', `/api/deleted-accounts/${erased.id}`)
+  await saveDeletions(test.school, at('kept'))
+
+  const place = await emptyDatabase()
+  await inEmpty(place, (_, restore) => restore('kept/school.backup'))
+  const school = await openSchool(place, test.school)
+  onTestFinished(() => school.close())
+  expect([await repeatDeletions(school), await repeatDeletions(school)]).toEqual([4, 0])
+  const left = school.db.selectFrom('users').select(['name', 'deleted_at']).orderBy('name')
+  expect(await left.where('id', 'in', [erased.id, kept.id, idle.id, returned.id]).execute()).toEqual([
+    { name: 'Kept', deleted_at: expect.any(Date) },
+    { name: 'Returned', deleted_at: null },
+  ])
 })

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { sql } from 'kysely'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import type { Submission } from '../../src/contract/school.ts'
@@ -14,7 +15,7 @@ import { addClass, type MadeUpClass } from '../../tools/school/learners.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { SchoolProcess } from '../../tools/school/process.ts'
 import { folder } from '../cli/faultline.ts'
-import { released } from '../surface/released/files.ts'
+import { released, releasedJson } from '../surface/released/files.ts'
 import { LESSON } from './fixture.ts'
 import { cloneDatabase } from './template.ts'
 
@@ -73,7 +74,7 @@ it('[SC50] [SC51] [SC57] [SC59] a school has its folder to itself, and survives 
   }
   const restored = faultline('serve . --data restored --port 0 --jobs 1 --backups daily')
   expect(await resultAt(await restored.origin())).toMatchObject(GRADED)
-  expect(fs.readdirSync(at('daily'))).toHaveLength(1)
+  for (const backups of ['daily', 'data/backups']) expect(fs.readdirSync(at(backups))[0]).toMatch(/^school-.*backup$/)
 })
 
 it('[SC8] a dry run says what another course would do, and changes nothing', async () => {
@@ -157,9 +158,36 @@ it('[SC61] only the first start of a school of release 0.1 names the lessons tha
   fs.copyFileSync(released('school/school.backup'), at('old.backup'))
   expect(await faultline('restore old.backup --data old').ended).toBe(0)
   for (const isFirst of [true, false]) {
-    const server = faultline('serve . --data old --port 0 --jobs 1')
+    const server = faultline('serve . --data old --port 0 --jobs 1 --yes')
     await server.origin()
     expect(server.output.includes('The course does not have it, so no gradebook shows'), server.output).toBe(isFirst)
     expect(await server.stop()).toBe(0)
   }
+})
+
+it('[SC137] [SC138] a school of release 1.1 is backed up before its upgrade, and changes no grade unasked', async () => {
+  const course = folder(releasedJson('1.1/course.json'))
+  onTestFinished(course.remove)
+  fs.copyFileSync(released('1.1/school/school.backup'), at('released.backup'))
+  expect(await faultline('restore released.backup --data released').ended).toBe(0)
+  const serve = `serve ${course.dir} --data released --port 0 --jobs 1`
+  const listed = expect.stringMatching(/changes \d+ totals?:\n.*without a deadline/)
+  const backups = () => fs.readdirSync(at('released/backups')).map((name) => name.replace(/-\d.*/, ''))
+
+  const tried = faultline(`${serve} --dry-run`)
+  expect([await tried.ended, tried.output, fs.existsSync(at('released/backups'))]).toEqual([0, listed, false])
+  const refused = faultline(serve)
+  expect([await refused.ended, refused.output, backups()]).toEqual([2, listed, ['before-upgrade']])
+  expect(refused.output).toContain('--yes')
+  const [first] = fs.readdirSync(at('released/backups'))
+  expect(gunzipSync(fs.readFileSync(at(`released/backups/${first}`))).toString()).toContain(
+    '"migration":"018-defences"',
+  )
+
+  const agreed = faultline(`${serve} --yes`)
+  await agreed.origin()
+  expect([await agreed.stop(), agreed.output]).toEqual([0, listed])
+  const again = faultline(serve)
+  await again.origin()
+  expect(backups().slice(0, 3)).toEqual(['before-change', 'before-upgrade', 'school'])
 })

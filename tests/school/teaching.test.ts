@@ -77,6 +77,42 @@ it('[SC21] a recovery code from an instructor signs in once, and ends every othe
   expect(await status(null, 'POST', '/api/sessions/recovery', issued)).toBe(400)
 })
 
+it('[SC141] somebody who uses their last way in gets new codes, and is asked for a password', async () => {
+  const { instructor, learner, path } = await smallClass(test)
+  const recover = (typed: unknown) => test.json<SignInResponse>(null, 'POST', '/api/sessions/recovery', typed)
+  const { token, recoveryCodes } = await recover(
+    await test.json(instructor, 'POST', `${path}/members/${learner.id}/recovery-code`),
+  )
+  expect(await test.json({ id: learner.id, token }, 'GET', '/api/account/ways-in')).toMatchObject({
+    hasOnlyCodes: true,
+    canChange: true,
+  })
+  await test.json({ id: learner.id, token }, 'DELETE', '/api/sessions/current')
+  const again = await recover({ code: recoveryCodes![0] })
+  expect([again.account.id, again.recoveryCodes]).toEqual([learner.id, undefined])
+})
+
+it('[SC140] a session that was left open can neither change how the account signs in, nor delete it', async () => {
+  const { learner } = await smallClass(test)
+  const [code] = await test.json<string[]>(learner, 'POST', '/api/account/recovery-codes')
+  test.time += 10 * 60_000
+  const password = { username: 'taken-over', password: 'a long and unusual phrase' }
+  for (const [method, address, body] of [
+    ['PUT', 'password', password],
+    ['DELETE', 'password'],
+    ['POST', 'recovery-codes'],
+    ['POST', 'passkeys/options'],
+    ['POST', 'passkeys', {}],
+    ['DELETE', 'passkeys/a'],
+    ['POST', 'oidc/logins'],
+    ['DELETE', 'oidc'],
+    ['POST', 'deletion', { name: 'Learner' }],
+  ] as const)
+    expect(await status(learner, method, `/api/account/${address}`, body), `${method} ${address}`).toBe(403)
+  const { token } = await test.json<SignInResponse>(null, 'POST', '/api/sessions/recovery', { code })
+  expect(await status({ id: learner.id, token }, 'PUT', '/api/account/password', password)).toBe(204)
+})
+
 it('[SC21] issues no code for an account that reaches more than the instructor does', async () => {
   const { id, instructor, path } = await smallClass(test)
   const [other, owner] = [await test.addClass(), await test.addPerson('owner')]

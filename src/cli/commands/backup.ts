@@ -1,13 +1,12 @@
 import fs from 'node:fs'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { restoreBackup } from '../../school/backup/restore.ts'
+import { restoreInto } from '../../school/backup/restore.ts'
 import { writeBackup } from '../../school/backup/write.ts'
 import type { Database } from '../../school/database/database.ts'
 import { openDatabase, type DatabaseLocation } from '../../school/database/open.ts'
 import { databaseUrl, getEmbeddedDatabasePath, lockDataFolder } from '../../school/ops/data-folder.ts'
 import { createLog } from '../../school/ops/log.ts'
-import { openQueue } from '../../school/pg-boss.ts'
 
 export interface BackupCommand {
   data?: string
@@ -20,7 +19,7 @@ export async function backupCommand(file: string, { data }: BackupCommand): Prom
   if (fs.existsSync(file)) throw new UsageError(`${file} exists already. Choose another name.`)
   if (data !== undefined && databaseUrl() === undefined && !fs.existsSync(getEmbeddedDatabasePath(data)))
     throw new UsageError(`${data} holds no school. Name the folder that \`faultline serve\` has as --data.`)
-  const wayOut = 'Stop it first, or let it write its own backups: faultline serve --backups FOLDER.'
+  const wayOut = 'Stop it first, or use one of the backups that it writes every day.'
   await withDatabase(data, wayOut, ({ db }) => writeBackup(db, file))
   process.stdout.write(`The backup is in ${file}. It contains personal data and keys, so keep it safe.\n`)
   return OK
@@ -29,10 +28,7 @@ export async function backupCommand(file: string, { data }: BackupCommand): Prom
 /** `faultline restore FILE` */
 export async function restoreCommand(file: string, { data }: BackupCommand): Promise<number> {
   if (!fs.existsSync(file)) throw new UsageError(`there is no file ${file}.`)
-  await withDatabase(data, 'Restore into a new folder.', async (database) => {
-    const queue = await openQueue(database, log)
-    await restoreBackup(database.db, queue, file).finally(() => queue.boss.stop({ graceful: false }))
-  })
+  await withDatabase(data, 'Restore into a new folder.', (database) => restoreInto(database, file, log))
   process.stdout.write('The school is restored. Start it with `faultline serve`.\n')
   return OK
 }

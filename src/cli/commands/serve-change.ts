@@ -1,32 +1,57 @@
+import { mkdtempDisposable } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { UsageError } from '../../contract/usage-error.ts'
+import { OK } from '../../node/errors.ts'
+import { locateTrialDatabase } from '../../school/backup/trial-copy.ts'
 import { planChange, type ChangeOptions, type CourseChange } from '../../school/course/change.ts'
 import { formatCourseChange } from '../../school/course/change-report.ts'
-import type { School } from '../../school/school.ts'
+import type { DatabaseLocation } from '../../school/database/open.ts'
+import { openSchool, type School } from '../../school/school.ts'
 import { formatUpgrade, planUpgrade, type Upgrade } from '../../school/upgrades/from-1-1.ts'
+import { describeCorrections } from '../../school/upgrades/run.ts'
 
-/**
- * [SC8] [SC137] Says what this version of Faultline and the present course do to the school. In a terminal, it asks before
- * any grade changes.
- */
+type Say = (text: string) => void
+
+/** [SC8] [SC137] Says what this version of Faultline and the present course do to the school. `isSerious`: grades change, or may be lost. */
 export async function announceChange(
   school: School,
-  options: ChangeOptions & { dryRun?: boolean; yes?: boolean },
-  say: (text: string) => void,
-): Promise<{ change: CourseChange; upgrade: Upgrade | null }> {
+  options: ChangeOptions,
+  say: Say,
+): Promise<{ change: CourseChange; upgrade: Upgrade | null; isSerious: boolean; isSilent: boolean }> {
   const change = await planChange(school, options, say)
   const upgrade = await planUpgrade(school, change)
-  const ofUpgrade = upgrade === null ? '' : formatUpgrade(upgrade)
+  const ofUpgrade = upgrade === null ? await describeCorrections(school, change) : formatUpgrade(upgrade)
   const report = [ofUpgrade, formatCourseChange(change)].filter((text) => text !== '').join('\n\n')
   if (report !== '') say(`\n${report}\n`)
-  else if (options.dryRun) say('Nothing has changed that affects grades, drafts or running exams.')
   const isSerious =
     ofUpgrade !== '' || change.grades.length > 0 || change.lessons.some(({ advice }) => advice.length > 0)
-  if (isSerious && !options.dryRun && !options.yes && process.stdin.isTTY && process.stderr.isTTY) {
-    using terminal = createInterface({ input: process.stdin, output: process.stderr })
-    const answer = await terminal.question('Serve this course? [y/N] ').catch(() => '')
-    if (!/^y(es)?$/i.test(answer.trim()))
-      throw new UsageError('the school was not started, and its course has not changed.')
-  }
-  return { change, upgrade }
+  return { change, upgrade, isSerious, isSilent: report === '' }
+}
+
+/** [SC138] Throws unless somebody agrees. Without a terminal, nobody can. */
+export async function askToGoOn(): Promise<void> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY)
+    throw new UsageError(
+      'the school was not started, because there is no terminal in which to confirm these changes. If they are right, start it once with --yes.',
+    )
+  using terminal = createInterface({ input: process.stdin, output: process.stderr })
+  const answer = await terminal.question('Serve this course? [y/N] ').catch(() => '')
+  if (!/^y(es)?$/i.test(answer.trim()))
+    throw new UsageError('the school was not started, and its course has not changed.')
+}
+
+/** `faultline serve --dry-run` */
+export async function tryCourse(
+  place: DatabaseLocation,
+  given: Pick<School, 'course' | 'log' | 'now'>,
+  options: ChangeOptions,
+  say: Say,
+): Promise<number> {
+  await using scratch = await mkdtempDisposable(path.join(tmpdir(), 'faultline-trial-'))
+  const school = await openSchool(await locateTrialDatabase(place, scratch.path, given.log), given, { say })
+  const { isSilent } = await announceChange(school, options, say).finally(() => school.close())
+  if (isSilent) say('Nothing has changed that affects grades, drafts or running exams.')
+  return OK
 }

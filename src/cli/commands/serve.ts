@@ -1,10 +1,14 @@
 import fs from 'node:fs'
+import path from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
-import { backUpDaily } from '../../school/backup/daily.ts'
+import { plural } from '../../lib/plural.ts'
+import { backUpBefore, backUpDaily } from '../../school/backup/automatic.ts'
+import { repeatDeletions, saveDeletions } from '../../school/backup/deletions.ts'
+import type { Db } from '../../school/database/tables.ts'
 import { ownerLink } from '../../school/classes/invitations.ts'
 import { settleDefences } from '../../school/defences/end.ts'
 import { refreshAllDraws } from '../../school/defences/refresh-draws.ts'
@@ -30,7 +34,7 @@ import { applyChange } from '../../school/course/change.ts'
 import { applyUpgrade } from '../../school/upgrades/from-1-1.ts'
 import { finishUpgrades } from '../../school/upgrades/run.ts'
 import { warmGradeCache } from '../../school/teaching/warm-grade-cache.ts'
-import { announceChange } from './serve-change.ts'
+import { announceChange, askToGoOn, tryCourse } from './serve-change.ts'
 
 export interface WorkerCommand {
   withheld?: string
@@ -60,7 +64,7 @@ const DIFFERS = 'another course, withheld folder, --random-runs or version of Fa
 
 /** `faultline serve COURSE`: runs a school. Its log goes to stdout as JSON lines, and what is for people to stderr. */
 export async function serveCommand(folder: string, options: ServeCommand): Promise<number> {
-  const { data, backups, jobs = defaultJobs() } = options
+  const { data, backups = path.join(data, 'backups'), jobs = defaultJobs() } = options
   if (jobs === 0 && databaseUrl() === undefined)
     throw new UsageError('with --jobs 0, nothing would be graded: workers cannot reach the embedded database.')
   if (options.dryRun && databaseUrl() === undefined && !fs.existsSync(getEmbeddedDatabasePath(data)))
@@ -71,23 +75,31 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   if (!options.dryRun || databaseUrl() === undefined)
     running.defer(lockDataFolder(data, 'Stop it first, or name another folder with --data.'))
   const log = createLog()
-  const school = await openSchool(
-    resolveDatabaseLocation(data),
-    { course, log, now: Date.now },
-    { ifOutdated: options.dryRun ? 'refuse' : 'upgrade', say },
-  )
+  const [place, given] = [resolveDatabaseLocation(data), { course, log, now: Date.now }]
+  if (options.dryRun) return await tryCourse(place, given, options, say)
+  let isBackedUp = false
+  async function backUp(what: 'upgrade' | 'change', db: Db): Promise<void> {
+    if (!isBackedUp) say(await backUpBefore(what, db, backups, Date.now()))
+    isBackedUp = true
+  }
+  const school = await openSchool(place, given, { beforeUpgrade: (db) => backUp('upgrade', db), say })
   running.defer(() => school.close())
-  const { change, upgrade } = await announceChange(school, options, say)
-  if (options.dryRun) return OK
+  const { change, upgrade, isSerious } = await announceChange(school, options, say)
+  if (isSerious && !options.yes) await askToGoOn()
   const site = await buildSchoolSite(folder, data, { solutions: options.solutions ?? false, local: !options.url }, say)
   running.defer(await serveCourse(school, courseDigest(course, options.randomRuns)))
+  if (isSerious) await backUp('change', school.db)
   if (upgrade) await applyUpgrade(school, upgrade)
   await applyChange(school, change)
   await finishUpgrades(school, say)
-  if (backups !== undefined) {
-    await backUpDaily(school, backups)
-    running.defer(startPeriodicTask(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
-  }
+  const deleted = await repeatDeletions(school)
+  if (deleted > 0) say(`The school has repeated ${plural(deleted, 'deletion')} of accounts that came after its backup.`)
+  await backUpDaily(school, backups)
+  running.defer(startPeriodicTask(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
+  running.defer(startPeriodicTask(MINUTE, log, 'listing deleted accounts', () => saveDeletions(school, backups)))
+  running.defer(() =>
+    saveDeletions(school, backups).catch((err: unknown) => log.warn({ err }, 'listing deleted accounts failed')),
+  )
   await requeueOrphans(school)
   running.defer(startPeriodicTask(MINUTE, log, 'the search for stranded submissions', () => requeueOrphans(school)))
   running.defer(startPeriodicTask(MINUTE, log, 'the scores that deadlines change', () => queueDueScores(school)))

@@ -55,11 +55,14 @@ export function addSchoolCommands(program: Command, done: Done): void {
     .option('--url <address>', 'where people reach the school, such as https://school.example', asSchoolAddress)
     .option('--trust-proxy <n>', 'how many proxies are in front of the school, each adding to X-Forwarded-For', asCount)
     .option('--metrics-port <n>', 'serve Prometheus metrics on this port, which should not be public', asPort)
-    .option('--backups <folder>', 'write a backup there every day, and keep the last seven')
+    .option('--backups <folder>', 'where the school keeps its backups (default: backups in the data folder)')
     .option('--solutions', 'let learners see the solutions')
     .option('--owner-link', 'print a link that makes an owner, even if the school has one')
-    .option('--dry-run', 'only say what this course would do to the school’s grades, drafts and running exams')
-    .option('--yes', 'do not ask before a change of the course changes grades')
+    .option(
+      '--dry-run',
+      'only say what this course and this version would do to the school’s grades, drafts and running exams',
+    )
+    .option('--yes', 'agree to the changes of grades that a new course or version brings')
     .option('--renamed <old=new...>', 'move a renamed lesson’s grades, rules and drafts to its new id')
     .addHelpText('after', createHelpFooter('serve'))
     .action(async (course: string, options: ServeCommand) =>

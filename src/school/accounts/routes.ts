@@ -16,7 +16,7 @@ import {
 import { PASSWORD_ROUTES } from './passwords/routes.ts'
 import { newRecoveryCodes, redeemRecoveryCode } from './recovery-codes.ts'
 import { loadAccount, isShortField, signIn } from './sessions.ts'
-import { SIGN_IN_METHOD_ROUTES } from './sign-in-methods.ts'
+import { canSignIn, SIGN_IN_METHOD_ROUTES } from './sign-in-methods.ts'
 
 /** The WebAuthn library checks the rest. */
 const credential = z.looseObject({ id: z.string().check(z.regex(/^[\w-]+$/)), response: z.looseObject({}) })
@@ -68,9 +68,12 @@ export const ACCOUNT_ROUTES = [
     access: 'anyone',
     body: z.object({ code: z.string(), isShort: isShortField }),
     handle: ({ school, body }) =>
-      school.db
-        .transaction()
-        .execute(async (db) => signIn(db, await redeemRecoveryCode(db, body.code), school.now(), body)),
+      school.db.transaction().execute(async (db): Promise<SignInResponse> => {
+        const user = await redeemRecoveryCode(db, body.code)
+        const session = await signIn(db, user, school.now(), body)
+        // [SC141] Otherwise they would be locked out again as soon as the session ends.
+        return (await canSignIn(db, user)) ? session : { ...session, recoveryCodes: await newRecoveryCodes(db, user) }
+      }),
   }),
   route({
     method: 'DELETE',
@@ -89,12 +92,14 @@ export const ACCOUNT_ROUTES = [
     method: 'POST',
     path: '/api/account/passkeys/options',
     access: 'signed-in',
+    needsFreshSignIn: true,
     handle: (call) => registrationOptions(call, call.caller),
   }),
   route({
     method: 'POST',
     path: '/api/account/passkeys',
     access: 'signed-in',
+    needsFreshSignIn: true,
     body: z.object({ credential: created }),
     async handle(call) {
       const passkey = await verifyPasskeyRegistration(call, call.body.credential)
@@ -106,6 +111,7 @@ export const ACCOUNT_ROUTES = [
     method: 'POST',
     path: '/api/account/recovery-codes',
     access: 'signed-in',
+    needsFreshSignIn: true,
     handle: ({ school, caller }) => school.db.transaction().execute((db) => newRecoveryCodes(db, caller.id)),
   }),
   ...PASSWORD_ROUTES,

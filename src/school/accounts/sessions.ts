@@ -10,6 +10,8 @@ import { describeBrowser } from './browser-name.ts'
 /** A session's use is recorded this often, so that most requests write nothing. */
 const RECORDED_EVERY = 10 * MINUTE
 
+const FRESH_FOR = 10 * MINUTE
+
 /** [SC73] When a session that is used now ends, unless it is used again. */
 const expiry = (now: number, isShort: boolean): Date => new Date(now + (isShort ? 240 * MINUTE : 30 * DAY))
 
@@ -28,7 +30,13 @@ export async function signIn(db: Db, user: string, now: number, { isShort = fals
   await db.deleteFrom('sessions').where('user_id', '=', user).where('expires_at', '<=', new Date(now)).execute()
   await db
     .insertInto('sessions')
-    .values({ hash: hashOf(token), user_id: user, expires_at: expiry(now, isShort), is_short: isShort })
+    .values({
+      hash: hashOf(token),
+      user_id: user,
+      expires_at: expiry(now, isShort),
+      is_short: isShort,
+      signed_in_at: new Date(now),
+    })
     .execute()
   return { token, account: await loadAccount(db, user) }
 }
@@ -41,7 +49,7 @@ export async function authenticateRequest({ db, now, log }: School, request: Req
   const found = await db
     .selectFrom('sessions')
     .innerJoin('users', 'users.id', 'sessions.user_id')
-    .select(['users.id', 'name', 'is_owner', 'expires_at', 'is_short', 'used_at'])
+    .select(['users.id', 'name', 'is_owner', 'expires_at', 'is_short', 'used_at', 'signed_in_at'])
     .where('hash', '=', session)
     .executeTakeFirst()
   if (found === undefined || found.expires_at.getTime() <= now()) return null
@@ -54,7 +62,8 @@ export async function authenticateRequest({ db, now, log }: School, request: Req
     // A database that cannot write can still serve what people read.
     await recorded.catch((err: unknown) => log.warn({ err }, 'the use of a session could not be recorded'))
   }
-  return { id: found.id, name: found.name, isOwner: found.is_owner, session }
+  const isFresh = found.signed_in_at !== null && now() - found.signed_in_at.getTime() < FRESH_FOR
+  return { id: found.id, name: found.name, isOwner: found.is_owner, session, isFresh }
 }
 
 export async function endOtherSessions(db: Db, { id, session }: Caller): Promise<void> {

@@ -4,6 +4,23 @@ import type { Db } from '../database/tables.ts'
 import { HttpError, requireUuid, notFound, route, type Call } from '../http/route.ts'
 import { endOtherSessions } from './sessions.ts'
 
+const hasRow = async (
+  db: Db,
+  table: 'passkeys' | 'passwords' | 'recovery_codes' | 'lti_identities',
+  user: string,
+): Promise<boolean> =>
+  (await db.selectFrom(table).select('user_id').where('user_id', '=', user).executeTakeFirst()) !== undefined
+
+/** Whether an account has any way in besides recovery codes, which run out. */
+async function hasLastingWayIn(db: Db, user: string): Promise<boolean> {
+  for (const table of ['passkeys', 'passwords', 'lti_identities'] as const)
+    if (await hasRow(db, table, user)) return true
+  return (await providerFor(db, user))?.isLinked ?? false
+}
+
+export const canSignIn = async (db: Db, user: string): Promise<boolean> =>
+  (await hasLastingWayIn(db, user)) || hasRow(db, 'recovery_codes', user)
+
 /** Runs `remove` in a transaction, and undoes it if the caller could never sign in again. */
 export const removeSignInMethod = (
   { school, caller }: Pick<Call<'signed-in'>, 'school' | 'caller'>,
@@ -12,9 +29,7 @@ export const removeSignInMethod = (
   school.db.transaction().execute(async (db) => {
     await lockAccount(db, caller.id)
     await remove(db)
-    for (const table of ['passkeys', 'passwords', 'recovery_codes', 'lti_identities'] as const)
-      if (await db.selectFrom(table).select('user_id').where('user_id', '=', caller.id).executeTakeFirst()) return
-    if ((await providerFor(db, caller.id))?.isLinked) return
+    if (await canSignIn(db, caller.id)) return
     throw new HttpError(409, 'This is your only way to sign in. First add another, or get new recovery codes.')
   })
 
@@ -71,6 +86,8 @@ async function waysIn({ school: { db, now }, caller }: Call<'signed-in'>): Promi
     username: password?.username ?? null,
     recoveryCodes: codes.length,
     provider: await providerFor(db, caller.id),
+    hasOnlyCodes: !(await hasLastingWayIn(db, caller.id)),
+    canChange: caller.isFresh,
   }
 }
 
@@ -97,6 +114,7 @@ export const SIGN_IN_METHOD_ROUTES = [
     method: 'DELETE',
     path: '/api/account/passkeys/:passkey',
     access: 'signed-in',
+    needsFreshSignIn: true,
     handle: (call) =>
       removeSignInMethod(call, async (db) => {
         const id = /^[\w-]+$/.exec(call.params['passkey']!)?.[0] ?? ''

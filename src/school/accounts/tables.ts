@@ -21,6 +21,8 @@ export interface AccountTables {
     user_id: string
     expires_at: Date
     is_short: Generated<boolean>
+    /** Null for a session from before release 1.2. */
+    signed_in_at: Date | null
     browser: Generated<string>
     used_at: Date | null
   }

@@ -1,11 +1,14 @@
 import fs from 'node:fs'
 import { createGunzip } from 'node:zlib'
 import { sql } from 'kysely'
+import type { Logger } from 'pino'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import type { Database } from '../database/database.ts'
 import { isKnownMigration, migrate } from '../database/migrate.ts'
 import type { Db } from '../database/tables.ts'
-import type { Jobs, Queue } from '../pg-boss.ts'
+import { openQueue, type Jobs, type Queue } from '../pg-boss.ts'
+import { queueDeletions } from './deletions.ts'
 import { listSchoolTables, type Header, type Part, type Table } from './schema.ts'
 
 /** [SC59] Fills an empty database from a backup, in one transaction. A server upgrades it when it starts. */
@@ -20,7 +23,13 @@ export async function restoreBackup(database: Db, queue: Queue, file: string): P
     }
     if (tables === undefined) throw notABackup(file, 'it has no content')
     await advanceSequences(db)
+    await queueDeletions(db, queue, file)
   })
+}
+
+export async function restoreInto(database: Database, file: string, log: Logger): Promise<void> {
+  const queue = await openQueue(database, log)
+  await restoreBackup(database.db, queue, file).finally(() => queue.boss.stop({ graceful: false }))
 }
 
 const notABackup = (file: string, why: string): UsageError =>

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { pipeline } from 'node:stream/promises'
@@ -13,7 +14,8 @@ const ROWS_AT_A_TIME = 50
 
 /** [SC59] Writes the school as it is at one moment. The file appears only when it is complete. */
 export async function writeBackup(db: Db, file: string): Promise<void> {
-  const next = `${file}.${process.pid}.next`
+  // Servers in containers may share the folder, and their process ids too.
+  const next = `${file}.${randomUUID()}.next`
   fs.mkdirSync(path.dirname(file), { recursive: true })
   try {
     await db

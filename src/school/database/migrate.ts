@@ -23,7 +23,7 @@ import { PENDING_UPGRADES } from './migrations/019-pending-upgrades.ts'
 import { PLATFORM_RESULTS } from './migrations/020-platform-results.ts'
 import { SAFE_DEFAULTS } from './migrations/021-safe-defaults.ts'
 import { GROUP_WORK } from './migrations/022-group-work.ts'
-import { ONE_CALCULATION } from './migrations/023-one-calculation.ts'
+import { UPGRADE_FROM_1_1 } from './migrations/023-upgrade-from-1-1.ts'
 import { ACTIONS } from './migrations/024-actions.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
@@ -53,7 +53,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '020-platform-results': PLATFORM_RESULTS,
   '021-safe-defaults': SAFE_DEFAULTS,
   '022-group-work': GROUP_WORK,
-  '023-one-calculation': ONE_CALCULATION,
+  '023-upgrade-from-1-1': UPGRADE_FROM_1_1,
   '024-actions': ACTIONS,
 }
 

@@ -34,6 +34,8 @@ export interface Tables
   served_course: { is_only: Generated<boolean>; digest: string; seen_at: Date }
   /** What `finishUpgrades` still has to do for a school that an earlier release has left. */
   pending_upgrades: { name: string }
+  /** [SC139] The accounts that were deleted, or whose kept records were erased. */
+  deletions: { id: string; account: string; is_erasure: boolean; at: Date }
   /** One row: when a health check last wrote, and when a grader last made progress. */
   health: { is_only: Generated<boolean>; checked_at: Date | null; graded_at: Date | null }
   /** `deleted_at`: the account was deleted, and only what its classes keep is left. */

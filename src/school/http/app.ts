@@ -20,6 +20,8 @@ interface Environment {
 
 export type App = Hono<Environment>
 
+const NOT_FRESH = 'Sign in again first, under “Signing in” on the school’s first page, to confirm that it is you.'
+
 /** Is told of each response. */
 export type Observer = (one: { method: string; route: string; status: number; ms: number }) => void
 
@@ -39,7 +41,16 @@ export function createApp(school: School, origin: string, routes: readonly Route
     observe?.(one)
     if (!isProbe(route) || !c.res.ok) school.log.info({ ...one, user: c.get('admitted')?.caller?.id }, 'request')
   })
-  for (const { method, path, access, worksWhenArchived, body, limit = LIMITS.body, handle } of routes) {
+  for (const {
+    method,
+    path,
+    access,
+    worksWhenArchived,
+    needsFreshSignIn,
+    body,
+    limit = LIMITS.body,
+    handle,
+  } of routes) {
     app.on(
       method,
       path,
@@ -49,6 +60,7 @@ export function createApp(school: School, origin: string, routes: readonly Route
         await countRequest(caller, c.env.address)
         const inClass = await authoriseCaller(school.db, access, caller, c.req.param())
         if (inClass?.isArchived && method !== 'GET' && !worksWhenArchived) throw new HttpError(409, ARCHIVED)
+        if (needsFreshSignIn && !caller?.isFresh) throw new HttpError(403, NOT_FRESH)
         const own = inClass ? await schoolAtRevision(school, inClass.id, inClass.revision) : school
         c.set('admitted', { caller, inClass, school: own })
         c.set('delay', school.now() - began)

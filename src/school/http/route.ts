@@ -16,6 +16,8 @@ export interface Caller {
   isOwner: boolean
   /** The hash of the session's token. */
   session: string
+  /** [SC140] They have only just proved who they are. */
+  isFresh: boolean
 }
 
 export interface Call<Who extends Access = Access, Body = unknown> {
@@ -41,6 +43,8 @@ export interface Route<Who extends Access = Access, Body = unknown> {
   access: Who
   /** [SC125] It changes no work, grade, rule or member. An archived class refuses every other route but a GET. */
   worksWhenArchived?: true
+  /** [SC140] Whoever finds a session open could otherwise take or destroy the account. */
+  needsFreshSignIn?: true
   /** [SC144] It has a preview, and can be undone. Only `action` and the undo itself set this. */
   isAction?: true
   /** The schema of the JSON body, which may be empty if that has a default. Without one, the body is left in `request`. */

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { DeletedAccount, KeptRecords } from '../../contract/school.ts'
@@ -7,6 +8,7 @@ import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { leaveGroups } from '../groups/leave.ts'
 import { requireUuid, notFound, HttpError, route } from '../http/route.ts'
+import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { personalTables } from './personal-data.ts'
 
@@ -117,6 +119,47 @@ async function deleteAccount(school: School, db: Db, user: string): Promise<void
   )
 }
 
+/** Undefined if there is no such account. `db` is a transaction, in which this locks it. */
+async function isDeleted(db: Db, user: string): Promise<boolean | undefined> {
+  const found = await db.selectFrom('users').select('deleted_at').where('id', '=', user).forUpdate().executeTakeFirst()
+  return found && found.deleted_at !== null
+}
+
+/** Erases what classes have kept of a deleted account. `db` is a transaction. */
+async function eraseRecords(school: School, db: Db, user: string, author_id: string | null): Promise<void> {
+  const event = { author_id, kind: 'class', text: 'The records of a deleted account were erased.' } as const
+  const classes = await classesKeeping(db, user)
+  await recordEvents(
+    db,
+    school.now(),
+    classes.map(({ id }) => ({ ...event, class_id: id })),
+  )
+  await erase(school, db, user)
+}
+
+/** Returns false if the school knows of it already. */
+async function noteDeletion({ now }: School, db: Db, { id, account, isErasure }: Jobs['deletion']): Promise<boolean> {
+  const added = db.insertInto('deletions').values({ id, account, is_erasure: isErasure, at: new Date(now()) })
+  return (
+    (await added
+      .onConflict((known) => known.doNothing())
+      .returning('id')
+      .executeTakeFirst()) !== undefined
+  )
+}
+
+/** [SC139] Carries out a deletion that came after the backup from which the school was restored. Returns whether it had to. */
+export const repeatDeletion = (school: School, deletion: Jobs['deletion']): Promise<boolean> =>
+  school.db.transaction().execute(async (db) => {
+    const { account, isErasure } = deletion
+    if (!(await noteDeletion(school, db, deletion)) || (await isDeleted(db, account)) === undefined) return false
+    // They were not the only owner when they left, and a school without one offers a link that makes one.
+    await db.updateTable('users').set({ is_owner: false }).where('id', '=', account).execute()
+    if (!(await isDeleted(db, account))) await deleteAccount(school, db, account)
+    if (isErasure && (await isDeleted(db, account))) await eraseRecords(school, db, account, null)
+    return true
+  })
+
 const namesOf = (classes: readonly { name: string }[]): string[] => classes.map(({ name }) => name)
 
 export const DELETION_ROUTES = [
@@ -132,12 +175,16 @@ export const DELETION_ROUTES = [
     method: 'POST',
     path: '/api/account/deletion',
     access: 'signed-in',
+    needsFreshSignIn: true,
     body: z.object({ name: z.string() }),
     async handle({ school, caller, body }) {
       const plain = (name: string): string => name.normalize().replace(/\s+/g, ' ').trim()
       if (plain(body.name) !== plain(caller.name))
         throw new HttpError(422, `Nothing was deleted. To confirm, type your name exactly: “${caller.name}”.`)
-      await school.db.transaction().execute((db) => deleteAccount(school, db, caller.id))
+      await school.db.transaction().execute(async (db) => {
+        await deleteAccount(school, db, caller.id)
+        await noteDeletion(school, db, { id: randomUUID(), account: caller.id, isErasure: false })
+      })
     },
   }),
   route({
@@ -159,20 +206,9 @@ export const DELETION_ROUTES = [
     handle: ({ school, caller, params }) =>
       school.db.transaction().execute(async (db) => {
         const user = requireUuid(params['user'], 'deleted account')
-        const deleted = db.selectFrom('users').select('id').where('id', '=', user).where('deleted_at', 'is not', null)
-        if (!(await deleted.forUpdate().executeTakeFirst())) throw notFound('deleted account')
-        const event = {
-          author_id: caller.id,
-          kind: 'class',
-          text: 'The records of a deleted account were erased.',
-        } as const
-        const classes = await classesKeeping(db, user)
-        await recordEvents(
-          db,
-          school.now(),
-          classes.map(({ id }) => ({ ...event, class_id: id })),
-        )
-        await erase(school, db, user)
+        if (!(await isDeleted(db, user))) throw notFound('deleted account')
+        await eraseRecords(school, db, user, caller.id)
+        await noteDeletion(school, db, { id: randomUUID(), account: user, isErasure: true })
       }),
   }),
 ]

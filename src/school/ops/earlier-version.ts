@@ -20,12 +20,12 @@ export async function waitForEarlierVersion(db: Db, say: (text: string) => void)
   if (!(await isUsedByEarlierVersion(db))) return
   say(
     'An earlier version of Faultline uses this database, or has just stopped. This one upgrades the database 15 s ' +
-      'after its last server and worker have stopped. If you have no backup yet, press Ctrl-C and make one.',
+      'after its last server and worker have stopped.',
   )
   while (await isUsedByEarlierVersion(db)) await pause(CONFIRM_MS)
 }
 
-/** [SC67] A worker may restart by itself once the new version is installed, before anybody has made a backup. */
+/** [SC67] A worker may restart by itself once the new version is installed, before a server has made a backup. */
 export async function waitForUpgrade(db: Db, say: (text: string) => void): Promise<void> {
   if (!(await isOfEarlierVersion(db))) return
   say('The database is that of an earlier version. This worker waits until a server has upgraded it.')

@@ -11,7 +11,8 @@ import { listChanges, listGradeChanges } from '../course/change-report.ts'
 import type { CourseChange } from '../course/change.ts'
 import { recordGradeChanges, type GradeChange } from '../course/grade-changes.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
-import { createSyllabus } from '../course/syllabus.ts'
+import { createSyllabus, digestLessonChecks } from '../course/syllabus.ts'
+import type { Db } from '../database/tables.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { recordEvents } from '../grades/events.ts'
 import { loadDropLowest, sumStandings } from '../grades/totals.ts'
@@ -34,6 +35,8 @@ interface TotalChange {
 /** What today's rules do to the grades of a school that release 1.1 has served. */
 export interface Upgrade extends Pick<CourseChange, 'grades' | 'classes'> {
   totals: TotalChange[]
+  /** The lessons in which only the default for the files that count has changed, with both digests of their checks. */
+  widened: { lesson: string; before: string; after: string }[]
 }
 
 function explainGradeChange(before: LessonStanding, after: LessonStanding): string {
@@ -69,14 +72,14 @@ function explainTotalChange(
 const toReleasedEntry = ({ secret: _secret, ...entry }: SyllabusEntry, hasLeft: boolean): SyllabusEntry =>
   hasLeft && entry.countsFor === 'nobody' ? { ...entry, countsFor: 'those-with-a-grade' } : entry
 
-async function compareClass(school: School, classId: string): Promise<Omit<Upgrade, 'classes'>> {
+async function compareClass(school: School, classId: string): Promise<Pick<Upgrade, 'grades' | 'totals'>> {
   const [{ db }, now, dropLowest] = [school, school.now(), await loadDropLowest(school, classId)]
   const entries = [...(await schoolOfClass(school, classId)).syllabus.values()]
   const learners = await listClassLearners(db, classId)
   const released = entries.map((entry) => toReleasedEntry(entry, school.syllabus.get(entry.id)?.isRetired ?? false))
   const then = await computeClassGrades(db, classId, released, withNamesConfirmed(learners))
   const { rows } = await computeClassGrades(db, classId, entries, learners)
-  const changes: Omit<Upgrade, 'classes'> = { grades: [], totals: [] }
+  const changes: Pick<Upgrade, 'grades' | 'totals'> = { grades: [], totals: [] }
   for (const [i, { learner, standings }] of rows.entries()) {
     const earlier = toReleasedStandings(then, then.rows[i]!)
     const grades = standings.flatMap((after, j): GradeChange[] => {
@@ -124,6 +127,28 @@ async function setAsideUnusedLessons(school: School, classId: string): Promise<v
   )
 }
 
+function listWidenedLessons({ course }: School, served: readonly SyllabusEntry[]): Upgrade['widened'] {
+  return served.flatMap(({ id: lesson, checks: before }) => {
+    const graded = course.lessons.get(lesson)
+    if (graded === undefined) return []
+    const { editable: _editable, locked: _locked, ...narrow } = graded.lesson
+    const isSame = digestLessonChecks({ ...graded, lesson: narrow }) === before
+    return isSame ? [{ lesson, before, after: digestLessonChecks(graded) }] : []
+  })
+}
+
+/** Work that changed only files which counted then gets the same result today, and so needs no regrade. */
+async function keepResultsCurrent(db: Db, widened: Upgrade['widened']): Promise<void> {
+  for (const { lesson, before, after } of widened)
+    await sql`
+      update submissions one set summary = jsonb_set(summary::jsonb, '{checks}', to_jsonb(${after}::text))::json
+      where lesson = ${lesson} and summary->>'checks' = ${before} and grade::text not like '%"uncounted":%' and not exists (
+        select from class_lessons where (class_id, lesson) = (one.class_id, one.lesson) and edition_id is not null)`.execute(
+      db,
+    )
+  await sql`update members set grades_revision = gen_random_uuid()`.execute(db)
+}
+
 /**
  * [SC137] Returns null unless release 1.1 has served the school last. It compares on the course as it was then, because
  * `change` lists what the present course does. It notes the facts that 1.1 did not, but adds nothing to any history.
@@ -150,6 +175,7 @@ export async function planUpgrade(given: School, change: CourseChange): Promise<
   }
   return {
     classes: change.classes,
+    widened: listWidenedLessons(given, change.before ?? []),
     grades: all.flatMap(({ grades }) => grades),
     totals: all.flatMap(({ totals }) => totals),
   }
@@ -170,10 +196,11 @@ export function formatUpgrade(upgrade: Upgrade): string {
 }
 
 /** Adds the changes to their classes' histories, once. Call it before `applyChange`, which may rename lessons. */
-export async function applyUpgrade(school: School, { grades, totals }: Upgrade): Promise<void> {
+export async function applyUpgrade(school: School, { grades, totals, widened }: Upgrade): Promise<void> {
   await school.db.transaction().execute(async (db) => {
     // Of several servers that start together, only the first finds the row.
     if (!(await db.deleteFrom('pending_upgrades').where('name', '=', NAME).returning('name').executeTakeFirst())) return
+    await keepResultsCurrent(db, widened)
     await recordGradeChanges(school, db, 'correction', grades)
     const events = totals.map((one) => ({
       ...{ class_id: one.classId, user_id: one.learner.id, kind: 'correction' as const },

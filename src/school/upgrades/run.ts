@@ -1,9 +1,10 @@
 import { plural } from '../../lib/plural.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { listGradeChanges } from '../course/change-report.ts'
-import { renameAdvice } from '../course/change.ts'
+import { renameAdvice, type CourseChange } from '../course/change.ts'
 import { countLessonUsage } from '../course/describe-change.ts'
 import { recordGradeChanges, type GradeChange } from '../course/grade-changes.ts'
+import { createSyllabus } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
 import type { School } from '../school.ts'
@@ -23,6 +24,18 @@ export async function finishUpgrades(school: School, say: (text: string) => void
     return lines
   })
   if (report.length > 0) say(`\n${escapeControlChars(report.join('\n'))}\n`)
+}
+
+/** [SC138] Says in advance whether `finishUpgrades` will change any grade; '' if it will not. */
+export async function describeCorrections(given: School, { entries, classes }: CourseChange): Promise<string> {
+  const [{ db }, school] = [given, { ...given, syllabus: createSyllabus(entries) }]
+  if (!(await db.selectFrom('pending_upgrades').select('name').where('name', '=', 'from-0.1').executeTakeFirst()))
+    return ''
+  let count = 0
+  for (const { id } of classes) count += (await findGradeCorrections(school, db, id)).length
+  return count === 0
+    ? ''
+    : `Release 0.1 got ${plural(count, 'grade')} wrong. The school corrects and lists each when it starts.`
 }
 
 /** [SC61] Returns the lines of its report. */

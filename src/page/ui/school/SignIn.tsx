@@ -7,6 +7,7 @@ import { goToProvider } from './account/provider-login.ts'
 import { useProviderName } from './account/ProviderSignIn.tsx'
 import { Field, Form, SchoolPage, Section } from './parts.tsx'
 import { signInWithPasskey } from './passkeys.ts'
+import { RecoveryCodes } from './RecoveryCodes.tsx'
 import { useResource } from './use-resource.ts'
 import { useSchool } from './use-school.ts'
 
@@ -32,12 +33,16 @@ export function SignIn({ then }: { then: string }) {
   const school = useSchool()
   const [isShared, setShared] = useState(school.isShared)
   const provider = useProviderName()
+  const [codes, setCodes] = useState<readonly string[]>()
   const enter = (session: SignInResponse) => {
     school.keep({ ...session, isShared })
-    school.restartAt(then)
+    if (session.recoveryCodes) setCodes(session.recoveryCodes)
+    else school.restartAt(then)
   }
   const by = (way: string) => (values: Record<string, string>) =>
     school.request<SignInResponse>('POST', `/api/sessions/${way}`, { ...values, isShort: isShared }).then(enter)
+  // [SC141] The school's first page then asks for a password.
+  if (codes) return <RecoveryCodes codes={codes} onSaved={() => school.restartAt('/school')} />
   return (
     <>
       <SharedTick isShared={isShared} onChange={setShared} />

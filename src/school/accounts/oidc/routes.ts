@@ -137,6 +137,7 @@ export const OIDC_ROUTES = [
     method: 'POST',
     path: '/api/account/oidc/logins',
     access: 'signed-in',
+    needsFreshSignIn: true,
     async handle(call) {
       const session = call.school.db.selectFrom('sessions').select('is_short').where('hash', '=', call.caller.session)
       return begin(call, call.caller.session, (await session.executeTakeFirstOrThrow()).is_short)
@@ -156,6 +157,7 @@ export const OIDC_ROUTES = [
     method: 'DELETE',
     path: '/api/account/oidc',
     access: 'signed-in',
+    needsFreshSignIn: true,
     handle: (call) =>
       removeSignInMethod(call, (db) =>
         db.deleteFrom('oidc_identities').where('user_id', '=', call.caller.id).execute(),

@@ -87,6 +87,7 @@ export const PASSWORD_ROUTES = [
     method: 'PUT',
     path: '/api/account/password',
     access: 'signed-in',
+    needsFreshSignIn: true,
     body: z.object(passwordFields),
     async handle(call) {
       const { school, caller } = call
@@ -106,6 +107,7 @@ export const PASSWORD_ROUTES = [
     method: 'DELETE',
     path: '/api/account/password',
     access: 'signed-in',
+    needsFreshSignIn: true,
     handle: (call) =>
       removeSignInMethod(call, (db) => db.deleteFrom('passwords').where('user_id', '=', call.caller.id).execute()),
   }),

@@ -5,6 +5,7 @@ import { Button } from '../../design/index.ts'
 import { Form, Problem, Section } from '../parts.tsx'
 import { addPasskey } from '../passkeys.ts'
 import { RecoveryCodes } from '../RecoveryCodes.tsx'
+import { SignIn } from '../SignIn.tsx'
 import { Confirm } from '../teach/Confirm.tsx'
 import { dayText, timeText } from '../teach/times.ts'
 import { useResource } from '../use-resource.ts'
@@ -34,6 +35,7 @@ export function SigningIn() {
     <>
       <Section title="Signing in">
         <Problem text={problem} />
+        {ways && !ways.canChange && <SignInAgain />}
         {ways && (
           <ul className={styles.list}>
             <ProviderRow ways={ways} change={change} />
@@ -47,6 +49,27 @@ export function SigningIn() {
       </Section>
       {ways && <Sessions ways={ways} change={change} />}
     </>
+  )
+}
+
+/** [SC140] */
+function SignInAgain() {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <div className={styles.row}>
+      <p className={styles.soft}>To change how you sign in, or to delete your account, first confirm that it is you.</p>
+      <Button size="sm" onPress={() => setOpen(true)}>
+        Sign in again
+      </Button>
+      {isOpen && (
+        <Dialog title="Sign in again" size="md" isOpen onClose={() => setOpen(false)}>
+          <div className={styles.stack}>
+            <p>If you come from a learning platform, open the school from there again instead.</p>
+            <SignIn then="/school" />
+          </div>
+        </Dialog>
+      )}
+    </div>
   )
 }
 
@@ -105,8 +128,8 @@ const Passkeys = ({ ways, change }: Props) =>
     )
   })
 
-function Password({ ways: { username }, change }: Props) {
-  const [step, setStep] = useState<'idle' | 'choosing' | 'saved'>('idle')
+function Password({ ways: { username, hasOnlyCodes, canChange }, change }: Props) {
+  const [step, setStep] = useState<'idle' | 'choosing' | 'saved'>(hasOnlyCodes && canChange ? 'choosing' : 'idle')
   const save = (values: unknown) => change('PUT', '/api/account/password', values).then(() => setStep('saved'))
   const verb = username === null ? 'Set' : 'Change'
   return (
@@ -129,6 +152,9 @@ function Password({ ways: { username }, change }: Props) {
       {step === 'choosing' && (
         <Dialog title={`${verb} your password`} isOpen onClose={() => setStep('idle')}>
           <div className={styles.stack}>
+            {hasOnlyCodes && (
+              <p>Only recovery codes can sign you in now. Choose a password, or close this and add a passkey.</p>
+            )}
             {username !== null && <p>This signs you out on your other devices.</p>}
             <Form button="Save the password" isPrimary onSubmit={save}>
               <Fields>
