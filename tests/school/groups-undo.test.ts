@@ -66,6 +66,31 @@ describe.for(['embedded', 'server'] as const)('on the %s database', (database) =
     expect(await points([one])).toEqual([full + 3])
   })
 
+  it('[SC145] [SC154] undoing a removal costs nobody work, although the lesson has kept its groups since', async () => {
+    const made = await groupClass(test)
+    const { people, group, handIn, points } = made
+    const [one, two, three] = people
+    await group({ Red: [one, two] })
+    await handIn(one, 2)
+    const effect = await test.json<Effect>(made.instructor, 'DELETE', `${made.path}/members/${one.id}`)
+    await group({ Red: [three] }, { lessons: [] })
+    await undo(made, effect)
+    expect(await points(people)).toEqual([2, 2, null, null, null])
+  })
+
+  it('[SC145] [SC154] bringing back a lesson’s earlier groups gives nothing to somebody who has left since', async () => {
+    const made = await groupClass(test)
+    const { people, group, handIn, canRead } = made
+    const [one, two] = people
+    await group({ Red: [one, two] })
+    const work = await handIn(one, 2)
+    await group({ none: [two] }, { lessons: [] })
+    const effect = await group<Effect>({}, { lessons: [LESSON] })
+    await test.json(made.instructor, 'DELETE', `${made.path}/members/${two.id}`)
+    await undo(made, effect)
+    expect(await canRead(two, work)).toBe(false)
+  })
+
   it('[SC150] an undo reaches those who have joined a group since', async () => {
     const made = await groupClass(test)
     const { people, group, handIn, points } = made

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import { TOTAL } from '../../contract/school-lti.ts'
 import type { Db } from '../database/tables.ts'
 import { learnersChanged } from '../grades/changes.ts'
+import { seatReturners } from '../groups/lessons.ts'
 import { selectGroupsReachedBy, selectPartners } from '../groups/partners.ts'
 import { lessonsChanged, schoolOfClass } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
@@ -45,6 +46,7 @@ export async function followUndo(school: School, db: Db, action: string, classId
   const named = subjects.flatMap(({ user_id }) => user_id ?? [])
   for (const classId of classIds) {
     if (has(subjects, 'class_lessons', 'defences')) await lessonsChanged(db, classId)
+    await seatReturners(db, classId, action)
     // Whoever has joined a group since shares its work and its marks.
     const { rows } = await sql<{ user_id: string }>`
       with concerned as (

@@ -27,6 +27,8 @@ export async function listGroupLessons(school: School, db: Db, classId: string):
 
 /** From now on, the lesson has the groups that the class has at this moment. `db` is a transaction. */
 export async function keepGroups(db: Db, class_id: string, lesson: string): Promise<void> {
+  // Undoing somebody's removal may have brought back a row from an earlier time.
+  await db.deleteFrom('lesson_groups').where('class_id', '=', class_id).where('lesson', '=', lesson).execute()
   await db.insertInto('kept_lessons').values({ class_id, lesson }).execute()
   await sql`insert into lesson_groups (class_id, user_id, lesson, group_name)
     select class_id, user_id, ${lesson}, group_name from members
@@ -57,3 +59,20 @@ export async function releaseGroups(db: Db, class_id: string, lesson: string): P
     .where('is_legacy', '=', true)
     .execute()
 }
+
+/**
+ * [SC154] Whoever returns by an undo of `action` gets their place in the lessons that have kept their groups since they
+ * left. Otherwise, they and their partners would lose each other's work. `db` is the undo's transaction.
+ */
+export const seatReturners = (db: Db, classId: string, action: string): Promise<unknown> =>
+  sql`insert into lesson_groups (class_id, user_id, lesson, group_name)
+    select class_id, user_id, kept.lesson, group_name
+    from action_rows leaving join members using (user_id) join kept_lessons kept using (class_id)
+    where action_id = ${action} and table_name = 'members' and (after is null or before ->> 'role' = 'learner')
+      and class_id = ${classId} and before ->> 'class_id' = class_id::text and role = 'learner' and group_name is not null
+      and exists (
+        select from action_rows later
+        where later.id > leaving.id and later.table_name = 'kept_lessons' and later.lesson = kept.lesson
+          and later.after ->> 'class_id' = kept.class_id::text
+      )
+    on conflict do nothing`.execute(db)

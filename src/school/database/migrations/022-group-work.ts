@@ -45,7 +45,10 @@ const VIEWS = [
     where group_name is not null and role = 'learner'
       and not exists (select from kept_lessons where (class_id, lesson) = (one.class_id, one.lesson))
     union all
-    select class_id, lesson, user_id, group_name, true from lesson_groups join group_lessons using (class_id, lesson)`,
+    select class_id, lesson, user_id, seat.group_name, true
+    from lesson_groups seat join kept_lessons using (class_id, lesson) join group_lessons using (class_id, lesson)
+      join members using (class_id, user_id)
+    where role = 'learner'`,
   `create view held_submissions as
     select ${COLUMNS}, user_id, case when copy_of is null then user_id else sender_id end as sender_id
     from submissions where user_id is not null
@@ -56,7 +59,8 @@ const VIEWS = [
         select user_id from members
         where not own.is_kept and (class_id, group_name, role) = (own.class_id, own.group_name, 'learner')
         union all
-        select user_id from lesson_groups where (class_id, lesson, group_name) = (own.class_id, own.lesson, own.group_name)
+        select user_id from lesson_groups
+        where own.is_kept and (class_id, lesson, group_name) = (own.class_id, own.lesson, own.group_name)
       ) partner, lateral (
         select ${COLUMNS}, user_id as sender from submissions
         where (class_id, user_id, lesson) = (own.class_id, partner.user_id, own.lesson) and copy_of is null and not is_legacy

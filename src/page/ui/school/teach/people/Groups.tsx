@@ -138,7 +138,7 @@ function LessonTicks({ all, chosen, onChange }: LessonTicksProps) {
   const ticked = chosen ?? all.filter(followsByDefault).map(({ lesson }) => lesson)
   return (
     <fieldset className={common.fieldset}>
-      <legend>Apply these groups to the work already handed in for</legend>
+      <legend>Lessons with hand-ins that get these groups</legend>
       {all.map((one) => (
         <Tick
           key={one.lesson}
