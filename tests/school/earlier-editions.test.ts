@@ -14,10 +14,17 @@ const test = useSchool(
   Object.fromEntries(practice),
 )
 
-it('[GR21] a school takes a sitting’s file from an earlier edition only if grading.yaml allows that edition', async () => {
+it('[GR21] a school takes a sitting’s file from an edition with other terms only if grading.yaml allows it', async () => {
   const { learner, path } = await smallClass(test)
   const graded = test.school.course.lessons.get(EXAM)!
-  graded.earlier = ['allowed', 'easier'].map((id) => ({ ...graded.current!, id }))
+  const current = graded.current!
+  const withRules = (id: string, rules: object) => ({ ...current, id, sitting: { ...current.sitting!, ...rules } })
+  graded.earlier = [
+    withRules('allowed', { pass: 0.1 }),
+    withRules('easier', { pass: 0.1 }),
+    withRules('longer', { minutes: 99 }),
+    { ...current, id: 'released', machinesDiffer: false },
+  ]
   const plan = planSitting(graded.lesson as SittingLesson, { seed: 1 })
   const handIn = (edition: string) => {
     const record = recordOf(plan, { versions: { faultline: '1', course: '1', edition } }, EXAM)
@@ -25,6 +32,7 @@ it('[GR21] a school takes a sitting’s file from an earlier edition only if gra
     return test.json(learner, 'PUT', `${path}/submissions/${randomUUID()}`, work)
   }
   await expect(handIn('easier')).rejects.toThrow(/^422.*earlier edition.*easier.*grading.yaml/)
-  for (const edition of ['allowed', graded.current!.id]) await handIn(edition)
-  expect(await test.json(learner, 'GET', `${path}/standings`)).toMatchObject([{ waiting: 2 }])
+  await expect(handIn('longer')).rejects.toThrow('earlier edition')
+  for (const edition of ['allowed', 'released', current.id]) await handIn(edition)
+  expect(await test.json(learner, 'GET', `${path}/standings`)).toMatchObject([{ waiting: 3 }])
 })

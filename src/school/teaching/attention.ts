@@ -4,6 +4,7 @@ import type { Attention, LessonSummary, Person } from '../../contract/school-tea
 import { plural } from '../../lib/plural.ts'
 import { unearnedBadges } from '../badges/unearned.ts'
 import { listFormerLearners } from '../classes/former-learners.ts'
+import { listNameClaims } from '../classes/roster.ts'
 import { toPerson } from '../classes/learners.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
 import { isEnoughToCertify } from '../grades/pass.ts'
@@ -154,7 +155,8 @@ async function ofPeople({ db, course, now }: School, classId: string, { rows }: 
   const learners = rows.map(({ learner }) => learner)
   const strangers = Number(places) === 0 ? [] : learners.filter(({ entry }) => entry === null)
   const former = Number(places) === 0 ? [] : await listFormerLearners(db, classId)
-  const absent = Number(places) - [...learners, ...former].filter(({ entry }) => entry !== null).length
+  const claims = strangers.length === 0 ? [] : await listNameClaims(db, classId)
+  const absent = Number(places) - claims.length - [...learners, ...former].filter(({ entry }) => entry !== null).length
   const deleted = learners.filter((one) => (one.deleted ?? 0) > now() - NEWS)
   const required = new Set(
     selectRequiredLessons([...course.lessons.values()].map(({ lesson }) => lesson)).map(({ id }) => id),

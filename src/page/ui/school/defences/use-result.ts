@@ -19,7 +19,7 @@ export const unmarkedText = (why: Unmarked): string =>
     ? `The school could not mark this defence: ${why.problem}.`
     : why.waitsFor === 'marks'
       ? 'The defence has ended, and the school is marking it.'
-      : 'The defence has ended. You get your marks when your instructor releases them.'
+      : 'The defence has ended. You get your marks here once the results are released.'
 
 export const scoreText = ({ score, size, answers }: MarkedDefence): string =>
   `${score} of ${plural(size, 'point')}.` +
