@@ -113,6 +113,30 @@ async function describeScores(database: 'embedded' | 'server'): Promise<void> {
     expect(await news()).toEqual(['Completed FullyGraded 10/16', 'Completed FullyGraded 10/16'])
   })
 
+  it('[SC166] follows a corrected grouping, and takes a grade back when that is undone', async () => {
+    const [one, two] = [await launch(as('One', 'Learner')), await launch(as('Two', 'Learner'))]
+    await put(one, 'scheme', { lessons: { [LESSON]: { isGroupWork: true } } })
+    await handInAs(one, 7)
+    await news()
+    await put(one, 'groups', { groups: { [one.id]: 'Pair', [two.id]: 'Pair' }, lessons: [LESSON] })
+    expect(await news()).toEqual(['Completed FullyGraded 7/11 new'])
+    const actions = test.school.db.selectFrom('actions').select('id').where('class_id', '=', one.classId)
+    const { id } = await actions.orderBy('number', 'desc').executeTakeFirstOrThrow()
+    await test.json(owner, 'POST', `${one.path}/actions/${id}/undo`)
+    expect(await news()).toEqual(['Initialized NotReady'])
+    expect(platform.scores.at(-1)).toMatchObject({ userId: `Two of ${lti.course.id}` })
+    expect(platform.scores.at(-1)![CANVAS]).not.toHaveProperty('preserve_score')
+  })
+
+  it('[SC166] takes a figure back while better work may be in doubt', async () => {
+    const learner = await launch()
+    await handIn(learner, { points: 3 })
+    await news()
+    await handIn(learner, { points: 7, doubt: 'checks' })
+    expect(await news()).toEqual(['Submitted PendingManual new'])
+    expect(platform.scores.at(-1)![CANVAS]).not.toHaveProperty('preserve_score')
+  })
+
   /** Hands in through the school's route, which knows of groups. */
   async function handInAs(who: Learner, points: number): Promise<void> {
     const id = randomUUID()

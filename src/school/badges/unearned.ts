@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import { DOUBTS } from '../../contract/school-doubts.ts'
 import type { Attention } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
@@ -5,11 +6,10 @@ import type { Achievement } from '../../grading/certify/achievements.ts'
 import { describeShortfall } from '../../grading/certify/awards.ts'
 import { shortId } from '../../grading/certify/register.ts'
 import { plural } from '../../lib/plural.ts'
-import { resolveLessonId } from '../course/syllabus.ts'
 import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
 import type { Facts } from '../grades/facts.ts'
-import { hasFullPoints, withoutMarks } from '../grades/standing.ts'
+import { withoutMarks } from '../grades/standing.ts'
 import type { School } from '../school.ts'
 import { listSchoolAchievements, TERMS } from './eligibility.ts'
 
@@ -25,42 +25,51 @@ function explainFailure(lesson: Lesson, standing: LessonStanding, facts: Facts |
   return describeShortfall(lesson, result, TERMS.pass)
 }
 
-/** [SC171] The valid badges of a class that its grades no longer support: the reason, by the badge's id. */
-export async function findUnearnedBadges(
-  school: School,
-  classId: string,
-  { lessons, rows }: ClassGrades,
-): Promise<Map<string, string>> {
+/** For each valid badge of a class, the lessons that its achievement has today and its holder does not pass. */
+async function listFailures(school: School, classId: string, { lessons, rows }: ClassGrades) {
   const valid = await fetchRowsAsJson(
     school.db,
     school.db
       .selectFrom('badges')
       .innerJoin('badge_statuses', 'badge_statuses.id', 'badges.id')
-      .select(['badges.id', 'user_id', 'achievement', 'lessons'])
+      .select(['badges.id', 'user_id', 'achievement'])
       .where('class_id', '=', classId)
       .where('revoked', 'is', null)
       .where('token', 'is not', null),
   )
-  if (valid.length === 0) return new Map()
+  if (valid.length === 0) return []
   // The last step of an id does not depend on the school's address.
   const all = listSchoolAchievements({ school, origin: 'http://localhost' })
   const required = new Map(all.map((one) => [shortId(one.id), one.lessons]))
   const places = new Map(lessons.map(({ entry }, i) => [entry.id, i]))
   const holders = new Map(rows.map((row) => [row.learner.id, row]))
+  return valid.flatMap(({ id: badge, user_id, achievement }) =>
+    (required.get(achievement) ?? []).flatMap((lesson) => {
+      const [holder, place] = [holders.get(user_id), places.get(lesson.id)]
+      if (holder === undefined || place === undefined) return []
+      const reason = explainFailure(lesson, holder.standings[place]!, holder.facts.get(lesson.id))
+      return reason === '' ? [] : [{ badge, entry: lessons[place]!.entry, reason }]
+    }),
+  )
+}
 
-  function explain({ user_id, achievement, lessons: covered }: (typeof valid)[number]): string {
-    const holder = holders.get(user_id)
-    for (const lesson of required.get(achievement) ?? []) {
-      const standing = holder?.standings[places.get(lesson.id) ?? -1]
-      if (standing === undefined || (!lesson.sitting && hasFullPoints(standing))) continue
-      // The badge may be older than the lesson.
-      if (!covered.some((id) => resolveLessonId(school.syllabus, id) === lesson.id)) continue
-      const reason = explainFailure(lesson, standing, holder!.facts.get(lesson.id))
-      if (reason !== '') return `“${standing.title}” is no longer passed: ${reason}.`
-    }
-    return ''
-  }
-  return new Map(valid.map((badge) => [badge.id, explain(badge)] as const).filter(([, reason]) => reason !== ''))
+/** [SC171] The valid badges of a class that its grades no longer support: the reason, by the badge's id. */
+export async function findUnearnedBadges(
+  school: School,
+  classId: string,
+  grades: ClassGrades,
+): Promise<Map<string, string>> {
+  const failures = await listFailures(school, classId, grades)
+  if (failures.length === 0) return new Map()
+  // A badge may be older than a lesson. The database compares them, because the lists of lessons are long.
+  const asked = failures.map(({ badge, entry }, place) => ({ place, badge, ids: [entry.id, ...entry.formerIds] }))
+  const { rows } = await sql<{ place: number }>`
+    select min(place) as place
+    from json_to_recordset(${JSON.stringify(asked)}::text::json) as asked (place int, badge uuid, ids text[])
+      join badges on badges.id = asked.badge
+    where jsonb_exists_any(lessons, ids) group by badge`.execute(school.db)
+  const first = rows.map(({ place }) => failures[place]!)
+  return new Map(first.map(({ badge, entry, reason }) => [badge, `“${entry.title}” is no longer passed: ${reason}.`]))
 }
 
 /** [SC171] For the class's first page. */

@@ -31,6 +31,7 @@ export const SCORE_ADVICE: Advice = {
   404: 'If the activity was deleted, the school drops its column when somebody next opens the course from the platform.',
   409: 'It has a grade that is at least as recent. That usually resolves itself; if not, compare the two servers’ clocks.',
   422: NOT_GRADABLE,
+  500: 'Moodle does that if the grade or its column is locked in the gradebook.',
 }
 
 const NOT_KNOWN =
