@@ -104,6 +104,8 @@ it('[SC16] [SC17] every table belongs to an account and goes with it, or is know
     'served_course',
     'syllabus',
   ]
+  // It has only the random id, which outlives the account so that a restore cannot bring that back.
+  const ofBackups = ['deletions']
   // These name only their author, or go with a submission.
   const ofClasses = ['regrades', 'regrade_results', 'lesson_editions', 'class_lessons', 'lesson_schemes', 'rubrics']
   const ofExams = ['exam_editions', 'defences']
@@ -112,7 +114,7 @@ it('[SC16] [SC17] every table belongs to an account and goes with it, or is know
   // An attempt at a password has only hashes, and counts for five minutes.
   const ofSigningIn = ['oidc_logins', 'oidc_provider', 'password_attempts']
   expect(rows.map(({ name }) => name).sort()).toEqual(
-    [...deletedByHand, ...ofNobody, ...ofSigningIn, ...ofClasses, ...ofExams, ...ofPlatforms].sort(),
+    [...deletedByHand, ...ofNobody, ...ofSigningIn, ...ofClasses, ...ofExams, ...ofPlatforms, ...ofBackups].sort(),
   )
 })
 
