@@ -40,6 +40,22 @@ const withHeldDefaults = (body: object): object =>
     return value?.release && !value.best && held.includes(value.lesson!) ? { ...value, release: 'on-request' } : value
   }) as object
 
+/** The one total that the upgrade announces. */
+const withNewTotal = (body: object): object =>
+  JSON.parse(JSON.stringify(body), (_, value) =>
+    value?.outOf === 0 && value.lessons
+      ? { ...value, outOf: 48, lessons: { ...value.lessons, [defence.lesson]: 'counted' } }
+      : value,
+  )
+
+const [COPY, ORIGINAL] = ['d590c4dd-7ebe-49e6-a40a-e74618d7492c', '259ebf71-cbea-4213-aa39-d5e5c627b35f']
+
+/** [SC155] Learner Two's copy of the group's work has given way to the original. Their news is a digest of that id. */
+const withSharedHandIn = (body: object): object =>
+  JSON.parse(JSON.stringify(body), (_, value) =>
+    value?.best === COPY ? { ...value, best: ORIGINAL, news: expect.any(String) } : value,
+  )
+
 async function waitForGrade(who: Person, lesson: string): Promise<LessonStanding> {
   await test.json(people.owner, 'PUT', `${inClass}/scheme`, { lessons: { [lesson]: { release: 'at-once' } } })
   onTestFinished(await startGrading(test.school, { jobs: 1, seconds: 300 }))
@@ -58,12 +74,13 @@ it('a school of release 1.1.0 has the same groups, marks, held results, defences
   const reopenedAt = test.time
   onTestFinished(() => void (test.time = reopenedAt))
   test.time = stopped.stoppedAt
-  // The upgrade notes in the history that the running exam keeps its edition.
-  const isOfUpgrade = ({ kind, at }: HistoryEntry) => kind === 'course' && (at ?? 0) > stopped.stoppedAt
+  // The upgrade notes in the history that the running exam keeps its edition, and the total that changes.
+  const isOfUpgrade = ({ kind, at }: HistoryEntry) =>
+    ['course', 'correction'].includes(kind) && (at ?? 0) > stopped.stoppedAt
   for (const { who, address, body } of responses) {
     const now = await test.json(people[who], 'GET', address)
     const kept = address.endsWith('/history') ? (now as HistoryEntry[]).filter((one) => !isOfUpgrade(one)) : now
-    expect(kept, `${who}: ${address}`).toMatchObject(withHeldDefaults(body))
+    expect(kept, `${who}: ${address}`).toMatchObject(withSharedHandIn(withNewTotal(withHeldDefaults(body))))
   }
 })
 
