@@ -39,11 +39,12 @@ test('[SC176] [SC177] [SC179] an instructor confirms one place, and sends a pers
   await owner.reload()
   await button(owner, 'Personal link for Learner Two').click()
   await expect(owner.locator('main code')).toContainText('/school/join/')
+  await expect(owner.getByText('Place not confirmed')).toBeVisible()
   await review(owner, 'personal-links')
   await button(owner, 'Confirm 1 place…').click()
   await review(owner, 'name-claims')
   await button(owner, 'Give them their places').click()
-  await expect(owner.getByText('Not on the roster', { exact: true })).toBeHidden()
+  await expect(owner.getByText('Place not confirmed')).toBeHidden()
   const [download] = await Promise.all([
     owner.waitForEvent('download'),
     button(owner, 'Download personal links').click(),
@@ -78,4 +79,6 @@ test('[SC180] a learner who is moved with the hand-in dialog open is told so, an
   await button(learner, 'Hand in my files').click()
   const standings = () => asUser(learner, 'GET', `${to.path}/standings`)
   await expect.poll(standings, SLOW).toMatchObject([{ submissions: [{}] }])
+  await learner.keyboard.press('Escape')
+  await expect(learner.getByRole('region', { name: 'Notices' })).toContainText('moved you to “Section B”')
 })

@@ -135,7 +135,9 @@ function NewAccount({ code, invitation, onCreated }: Joining) {
   })
   return (
     <>
-      <SharedTick isShared={isShared} onChange={setShared} />
+      {(provider !== undefined || invitation.roster !== 'only') && (
+        <SharedTick isShared={isShared} onChange={setShared} />
+      )}
       <ViaProvider code={code} isShared={isShared} isPrimary />
       {invitation.roster !== 'only' && (
         <Section title={provider === undefined ? 'Create an account' : 'Or create an account here'}>

@@ -29,6 +29,7 @@ export function MemberRow(props: MemberProps) {
   const school = useSchool()
   const { path: ofClass, isInstructor, canEdit } = useClass()
   const isOwner = useAccount()?.isOwner
+  const isClaiming = props.roster.claims.some(({ learner }) => learner.id === member.id)
   const [code, setCode] = useState('')
   const path = `${ofClass}/members/${member.id}`
   const recover = async () => setCode((await school.request<{ code: string }>('POST', `${path}/recovery-code`)).code)
@@ -36,7 +37,9 @@ export function MemberRow(props: MemberProps) {
     <li>
       <div>
         <b>{name}</b> {role !== 'learner' && <Badge>{ROLES[role]}</Badge>}{' '}
-        {role === 'learner' && hasRoster && entry === null && <Badge meaning="degraded">Not on the roster</Badge>}{' '}
+        {role === 'learner' && hasRoster && entry === null && (
+          <Badge meaning="degraded">{isClaiming ? 'Place not confirmed' : 'Not on the roster'}</Badge>
+        )}{' '}
         {deleted !== null && <Badge>Account deleted on {dayText(deleted)}</Badge>}
         <p className={common.soft}>
           {joinWithDots(
