@@ -97,6 +97,8 @@ export interface LessonStanding extends LessonScheme {
   pointsMax: number
   /** What passes and certificates rest on: the grade without the marks and the bonus. */
   checked: number | null
+  /** An attempt has passed its checks, although a penalty may have cost it points. */
+  hasPassingWork: boolean
   /** [SC134] Why there is no grade although work was handed in; '' if there is no such doubt. */
   doubt: Doubt | ''
   /** The submission that counts, when it arrived, and its points before any penalty. */

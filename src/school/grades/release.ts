@@ -21,7 +21,7 @@ export function withoutHeldResult(standing: LessonStanding, now: number): Lesson
   return {
     ...standing,
     ...{ points: null, checked: null, earned: null, best: null, handedIn: null, isLate: false, daysLate: 0 },
-    ...{ doubt: '', isOutdated: false, isOverridden: false, comment: '', bonus: 0 },
+    ...{ doubt: '', hasPassingWork: false, isOutdated: false, isOverridden: false, comment: '', bonus: 0 },
     marks: marks && { points: null, pointsMax: marks.pointsMax },
   }
 }

@@ -7,7 +7,7 @@ import { rescalePoints, roundPoints } from '../../grading/best-attempt.ts'
 import type { Timing } from '../../grading/lateness/attempt-timing.ts'
 import { daysAfter } from '../../grading/lateness/deadline.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
-import { computeLessonGrade, type LessonTerms, type Work } from '../../grading/lesson-grade.ts'
+import { computeLessonGrade, type CountedWork, type LessonTerms, type Work } from '../../grading/lesson-grade.ts'
 import { addDays } from '../../lib/time-zone.ts'
 import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
 import type { LessonRules } from './class-policies.ts'
@@ -51,15 +51,18 @@ function doubtOf({ summary: { isUngraded, doubt } }: Answered, isReplaced: boole
   return doubt === 'edits' && isReplaced ? undefined : doubt
 }
 
+const wasDueBeforeJoining = ({ due }: LessonRules, { excusedUntil }: Accommodation): boolean =>
+  (due ?? Infinity) <= (excusedUntil ?? 0)
+
 /** Puts the rules of a class, the decisions of its staff and a learner's hand-ins into the terms of the calculation. */
 export function gatherGradeInputs(
   { pointsMax }: SyllabusEntry,
   policy: LessonRules,
   facts: Facts,
   written: YamlDecision,
-  { extraDays, excusedUntil }: Accommodation,
+  accommodation: Accommodation,
 ): { works: SchoolWork[]; terms: LessonTerms; due: number | null } {
-  const [{ handIns, decision }, { rubric, timeZone }] = [facts, policy]
+  const [{ handIns, decision }, { rubric, timeZone }, { extraDays }] = [facts, policy, accommodation]
   const usualDue = policy.due === null || extraDays === 0 ? policy.due : addDays(policy.due, extraDays, timeZone)
   const due = usualDue === null ? null : Math.max(usualDue, decision.extension ?? written.extension ?? 0)
   const timingOf = ({ at }: HandIn): Timing => computeLateness(at, due, timeZone, decision.late ?? written.late)
@@ -92,17 +95,27 @@ export function gatherGradeInputs(
       ? (written.points ?? null)
       : rescalePoints(decision.points, decision.pointsMax, roundPoints(pointsMax + marksMax))
   const hasNothing = override === null && decision.bonus === 0 && handIns.length === 0
-  const joinedLater = hasNothing && (policy.due ?? Infinity) <= (excusedUntil ?? 0)
   const terms = {
     ...{ checksMax: pointsMax, marksMax, late: policy.late, penaltyPerDay: policy.penaltyPerDay },
     attempts: (policy.attempts ?? Infinity) + decision.extraAttempts,
     attemptsFrom: decision.attemptsFrom,
     override,
     bonus: decision.bonus,
-    isExcused: decision.excused || (written.excused ?? false) || joinedLater,
+    isExcused:
+      decision.excused || (written.excused ?? false) || (hasNothing && wasDueBeforeJoining(policy, accommodation)),
   }
   return { works, terms, due }
 }
+
+/** Any attempt will do, since a late pass may be worth less than the one that counts. Points by hand can take it away. */
+const hasPassingWork = (attempts: readonly CountedWork<SchoolWork>[], terms: LessonTerms): boolean =>
+  !terms.isExcused &&
+  attempts.some(
+    (work) =>
+      !work.isExtra &&
+      (work.grade.sitting?.passed ?? work.grade.points >= terms.checksMax) &&
+      (terms.override ?? Infinity) >= roundPoints(work.grade.points * creditAfterPenalty(work, terms)),
+  )
 
 /** [SC4, SC5] One learner's grade in one lesson, with what explains it. It follows from the arguments alone. */
 export function computeStanding(
@@ -115,7 +128,7 @@ export function computeStanding(
   const { id: lesson, title, isRetired, countsFor = 'those-with-a-grade' } = entry
   const [{ handIns, decision }, { rubric, scheme }] = [facts, policy]
   const { works, terms, due } = gatherGradeInputs(entry, policy, facts, written, accommodation)
-  const { points, pointsMax, checked, doubt, best, attemptsUsed } = computeLessonGrade(works, terms)
+  const { points, pointsMax, checked, doubt, best, attempts, attemptsUsed } = computeLessonGrade(works, terms)
   const isCurrent = ({ checks, pointsMax: then, points: earned }: Summary): boolean =>
     checks === '' ? then === entry.pointsMax || earned === 0 : checks === entry.checks
   return {
@@ -126,9 +139,12 @@ export function computeStanding(
     release: getLearnerRelease(policy, handIns, points !== null || terms.override !== null || handIns.length > 0),
     isOptional: false,
     ...(isRetired && countWithdrawn(countsFor)),
+    // [SC113] Otherwise a late joiner would do better to skip the lesson.
+    ...(!terms.isExcused && wasDueBeforeJoining(policy, accommodation) && { isOptional: true }),
     points,
     pointsMax,
     checked,
+    hasPassingWork: hasPassingWork(attempts, terms),
     doubt: doubt ?? '',
     marks: rubric && { points: best?.marks ?? null, pointsMax: rubric.pointsMax },
     bonus: decision.bonus,

@@ -24,7 +24,10 @@ export const withNamesConfirmed = (learners: readonly Learner[]): Learner[] =>
 
 const SELF_CHOSEN = 'a learner has chosen that name, so confirm it or give them their place under People'
 
-const toSpelling = (text: string) => ({ key: text.normalize().trim().toLowerCase(), digits: text.replaceAll(/\D/g, '') })
+const toSpelling = (text: string) => ({
+  key: text.normalize().trim().toLowerCase(),
+  digits: text.replaceAll(/\D/g, ''),
+})
 
 /** Whether one letter is wrong, missing or added, or two are swapped. */
 function isOneTypoApart(one: string, other: string): boolean {
