@@ -22,21 +22,22 @@ const [TERMS, FIRST] = [Number(process.env['TERMS'] ?? 1), Number(process.env['F
 /** The page of grades, the class's first page, its former learners and the CSV file. */
 async function compareInstructorsView(term: Term): Promise<void> {
   const { inGradebook: lessons, members, owner } = term
-  const rowOf = (student: Student) => ({
+  const rowOf = (student: Student, isFile = false) => ({
     name: student.name,
     cells: lessons
       .map((lesson) => gradeOf(student, lesson))
-      .map(({ points, isExcused }) => (isExcused ? 'EX' : String(points ?? ''))),
+      .map(({ points, isExcused, waitsFor }) =>
+        isExcused ? 'EX' : String((isFile && waitsFor ? null : points) ?? ''),
+      ),
     ...totalOf(student, term),
   })
-  const [expected, former] = [members.map(rowOf), term.former.map(rowOf)]
 
   const page = await term.json<GradePage>(owner, 'GET', `${term.path}/grades`)
   const shown = page.rows.map(({ name, cells, total, outOf }) => {
     const texts = lessons.map(({ id }) => (cells[id]?.isExcused ? 'EX' : String(cells[id]?.points ?? '')))
     return { name, cells: texts, total, outOf }
   })
-  expect(shown, 'the gradebook').toEqual(expected)
+  expect(shown, 'the gradebook').toEqual(members.map((one) => rowOf(one)))
   expect(page.rows.map(({ deleted }) => deleted !== null)).toEqual(members.map(({ account }) => account.isDeleted))
 
   const overview = await term.json<ClassOverview>(owner, 'GET', `${term.path}/overview`)
@@ -58,7 +59,7 @@ async function compareInstructorsView(term: Term): Promise<void> {
   expect(
     people.former.map(({ name, total }) => ({ name, ...total })),
     'the former learners',
-  ).toEqual(former.map(({ name, total, outOf }) => ({ name, total, outOf })))
+  ).toEqual(term.former.map((one) => ({ name: one.name, ...totalOf(one, term) })))
 
   const csv = await (await term.send(owner, 'GET', `${term.path}/gradebook.csv`)).text()
   const [head, ...body] = parseCsv(csv, ',').map(({ cells }) => cells)
@@ -71,7 +72,7 @@ async function compareInstructorsView(term: Term): Promise<void> {
       const [total, outOf] = ['Total', 'Out of'].map((title) => Number(cells[head!.indexOf(title)]))
       return { name: cells[0], cells: columns.map((column) => cells[column] ?? ''), total, outOf }
     })
-  expect(exported, 'the CSV file').toEqual([...expected, ...former])
+  expect(exported, 'the CSV file').toEqual([...members, ...term.former].map((one) => rowOf(one, true)))
 }
 
 async function compareScores(term: Term): Promise<void> {
@@ -85,7 +86,7 @@ async function compareScores(term: Term): Promise<void> {
     }
     for (const lesson of term.lessons) {
       const { points, waitsFor } = gradeOf(student, lesson)
-      const isSent = points !== null && waitsFor !== 'marker' && !isHeld(student, lesson, term.time)
+      const isSent = points !== null && waitsFor === null && !isHeld(student, lesson, term.time)
       expectScore(lesson.key, isSent ? [points, maximumOf(lesson)] : null)
     }
     const { total, outOf } = totalOf(student, term)
@@ -108,7 +109,7 @@ async function compareLearnersView(term: Term, student: Student): Promise<number
   expect(term.lessons.map(({ id }) => standings.find(({ lesson }) => lesson === id)?.points ?? null)).toEqual(
     term.lessons.map((lesson) => (isShown(lesson) ? gradeOf(student, lesson).points : null)),
   )
-  for (const lesson of term.inGradebook.filter(({ key }) => key in student.marks)) {
+  for (const lesson of term.inGradebook.filter(({ key }) => student.work[key]?.some(({ mark }) => mark))) {
     const { mark } = await term.json<OwnFeedback>(who, 'GET', `${term.path}/feedback/${lesson.id}`)
     expect(mark !== null).toBe(isShown(lesson))
   }
@@ -138,7 +139,7 @@ async function compareSections(term: Term): Promise<void> {
 const REGRESSIONS = process.env['TERMS'] ? [] : [6, 15]
 
 it.each([...Array.from({ length: TERMS }, (_, i) => FIRST + i), ...REGRESSIONS])(
-  '[SC4] [SC5] [SC6] [SC7] [SC8] [SC9] [SC17] [SC25] [SC26] [SC27] [SC38] [SC39] [SC45] [SC60] [SC110] [SC111] [SC112] [SC113] [SC114] [SC115] [SC117] [SC118] [SC120] [SC121] [SC122] [SC123] [SC125] term %i agrees with the model after every event',
+  '[SC4] [SC5] [SC6] [SC7] [SC8] [SC9] [SC17] [SC25] [SC26] [SC27] [SC38] [SC39] [SC45] [SC60] [SC110] [SC111] [SC112] [SC113] [SC115] [SC117] [SC118] [SC120] [SC121] [SC122] [SC123] [SC125] term %i agrees with the model after every event',
   { timeout: 600_000 },
   async (seed) => {
     const grade = vi

@@ -8,6 +8,7 @@ import { EXAM, examCourse } from '../tiny-exam.ts'
 import { clockAt, isExam, resultOf, TO_PASS, type Lesson } from './model.ts'
 
 export const QUALITY = 'shop/quality.txt'
+export const NO_GRADE: Grade = { points: 0, pointsMax: 10, problem: 'a check is broken', isUngraded: true, checks: [] }
 
 const filesOf = ({ key }: Lesson): Record<string, string> => ({
   'lesson.md': `---
@@ -49,8 +50,8 @@ function yamlOf({ yaml: { due, late, penaltyPerDay, attempts }, named, yamlSchem
   }
 }
 
-/** Writes the course and its withheld folder, in place of the earlier ones. */
-export function writeCourse(root: string, lessons: readonly Lesson[]): void {
+/** The files of the course and of its withheld folder. */
+export function courseOf(lessons: readonly Lesson[]): Record<string, string> {
   const served = lessons.filter(({ isServed }) => isServed)
   const homework = served.filter((lesson) => !isExam(lesson))
   const parts = [
@@ -68,8 +69,13 @@ export function writeCourse(root: string, lessons: readonly Lesson[]): void {
     for (const [name, text] of Object.entries(filesOf(lesson))) files[`lessons/${lesson.id}/${name}`] = text
     files[`withheld/${lesson.id}/checks/test_more.py`] = `# extra ${lesson.extra}, version ${lesson.version}\n`
   }
+  return files
+}
+
+/** Writes them in place of the earlier ones. */
+export function writeCourse(root: string, lessons: readonly Lesson[]): void {
   for (const folder of ['lessons', 'withheld']) fs.rmSync(path.join(root, folder), { recursive: true, force: true })
-  for (const [name, text] of Object.entries(files)) {
+  for (const [name, text] of Object.entries(courseOf(lessons))) {
     fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true })
     fs.writeFileSync(path.join(root, name), text)
   }
@@ -84,9 +90,11 @@ export function gradeByQuality({ lesson }: GradedLesson, files: Files): Grade {
   const sitting = lesson.sitting && (JSON.parse(getFileText(files, SITTING_FILE)!) as SittingRecord)
   const quality = sitting ? sitting.handedIn! / SECOND : Number.parseInt(getFileText(files, QUALITY) ?? '3')
   const result = resultOf({ key: sitting ? 'exam' : '', extra: Number(extra), version: Number(version) }, quality)
-  if (result === 'no grade')
-    return { points: 0, pointsMax: 10, problem: 'a check is broken', isUngraded: true, checks: [] }
+  if (result === 'no grade') return NO_GRADE
   const score = { points: result.points, pointsMax: result.max }
-  const outcome = { ...score, passed: result.points >= TO_PASS, needed: TO_PASS, reason: '', skills: [], marks: [] }
+  const outcome = {
+    ...{ ...score, passed: result.points >= TO_PASS, needed: TO_PASS },
+    ...{ reason: '', skills: [], marks: [], notes: [], hash: String(sitting?.seed) },
+  }
   return { ...score, problem: '', checks: [], ...(sitting && { sitting: outcome as unknown as Grade['sitting'] }) }
 }

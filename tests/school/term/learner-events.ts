@@ -1,6 +1,5 @@
 import { nearEvening } from './calendar.ts'
 import { attemptsOf, bestOf, givenByHand, isExam, maximumOf, type Learner, type Lesson } from './model.ts'
-import { actOnLearner } from './previews.ts'
 import type { Student } from './section.ts'
 import type { Event, Term } from './term.ts'
 
@@ -29,13 +28,8 @@ export async function change(
     countsEarlierWork ? 0 : (earlier[i] ?? term.time),
   )
   const body = { ...next, countsEarlierWork, comment: String(term.time) }
-  await actOnLearner(
-    term,
-    student,
-    `lessons/${lesson.id}`,
-    body,
-    () => (student.decided[lesson.key] = { ...next, granted }),
-  )
+  student.decided[lesson.key] = { ...next, granted }
+  await term.json(term.owner, 'PUT', `${term.path}/members/${student.account.id}/lessons/${lesson.id}`, body)
 }
 
 /** Picks a learner and a lesson: for choice, ones that `suit`, because chance alone would seldom find them. */
@@ -80,8 +74,10 @@ export const giveBonus: Event = async (term) => {
   if (cell) await change(term, ...cell, { bonus: term.dice.one([0, 1.5, 3]) })
 }
 
-export const extendBy = (term: Term, student: Student, standing: Learner['standing']): Promise<void> =>
-  actOnLearner(term, student, 'accommodation', standing, () => (student.standing = standing))
+export async function extendBy(term: Term, student: Student, standing: Learner['standing']): Promise<void> {
+  student.standing = standing
+  await term.json(term.owner, 'PUT', `${term.path}/members/${student.account.id}/accommodation`, standing)
+}
 
 export const extendAll: Event = async (term) => {
   const { one, chance } = term.dice

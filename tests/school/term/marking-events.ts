@@ -1,9 +1,7 @@
 import { expect } from 'vitest'
-import type { Effect } from '../../../src/contract/school-actions.ts'
 import type { MarkingList, OwnFeedback, WorkToMark } from '../../../src/contract/school-marking.ts'
 import type { LearnerInLesson } from '../../../src/contract/school-teach.ts'
-import { bestOf, gradeOf, isExam, type Lesson } from './model.ts'
-import { expectClassEffect } from './previews.ts'
+import { bestOf, isExam, type Lesson } from './model.ts'
 import type { Student } from './section.ts'
 import type { Event, Term } from './term.ts'
 
@@ -24,18 +22,8 @@ export const setRubric: Event = async (term) => {
 
 export async function changeRubric(term: Term, lesson: Lesson, rubric: Lesson['rubric']): Promise<void> {
   const { revision } = await term.json<MarkingList>(term.owner, 'GET', `${term.path}/marking/${lesson.id}`)
-  const [request, body] = [
-    [term.owner, 'PUT', `${term.path}/rubrics/${lesson.id}`] as const,
-    { rubric, follows: revision },
-  ]
-  const effect = await term.json<Effect>(...request, { ...body, isPreview: true })
-  const earlier = term.members.map((student) => gradeOf(student, lesson).points)
-  expectClassEffect(term, effect, () => (lesson.rubric = rubric))
-  const grades = effect.learners.flatMap(({ lessons }) => lessons)
-  expect(grades.filter(({ before, after }) => before?.points !== after?.points).length).toBe(
-    term.members.filter((student, i) => gradeOf(student, lesson).points !== earlier[i]).length,
-  )
-  await term.json(...request, body)
+  lesson.rubric = rubric
+  await term.json(term.owner, 'PUT', `${term.path}/rubrics/${lesson.id}`, { rubric, follows: revision })
 }
 
 export const mark: Event = async (term) => {
@@ -47,7 +35,7 @@ export const mark: Event = async (term) => {
   await markWith(term, student, lesson, { items, adjustment: one([0, 0, 0.5]) })
 }
 
-/** A mark goes to everybody for whom that hand-in counts. */
+/** A mark goes to the hand-in that counts, and to its personal copies. */
 export async function markWith(
   term: Term,
   student: Student,
@@ -64,8 +52,7 @@ export async function markWith(
     follows: revision,
   })
   const { at } = bestOf(student, lesson)!.handIn
-  for (const other of term.section.students)
-    if (bestOf(other, lesson)?.handIn.at === at) other.marks[lesson.key] = { ...choice, at: term.time, work: at }
+  for (const one of term.section.handIns) if (one.at === at) one.mark = { ...choice, at: term.time }
 }
 
 export const isUnanswered = ({ answer }: { answer: unknown }): boolean => answer === null

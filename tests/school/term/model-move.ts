@@ -1,4 +1,4 @@
-import { noRecords, type Learner, type Lesson } from './model.ts'
+import { noRecords, type HandIn, type Learner, type Lesson } from './model.ts'
 
 /** A move between sections as the manual describes it. It shares no code with the school. */
 
@@ -27,22 +27,21 @@ function combine(first: Decision, second: Decision, at: number): Decision {
 }
 
 /** A mark keeps the points of the items that the other section's rubric lacks, as an adjustment. */
-export function translateMarks({ marks }: Learner, here: readonly Lesson[], there: readonly Lesson[]): void {
-  for (const { key, rubric } of here) {
-    const [mark, other] = [marks[key], there.find((one) => one.key === key)?.rubric]
+export function translateMarks(moving: readonly HandIn[], here: readonly Lesson[], there: readonly Lesson[]): void {
+  const rubricOf = (lessons: readonly Lesson[], { lesson }: HandIn) => lessons.find(({ key }) => key === lesson)?.rubric
+  for (const handIn of moving) {
+    const [{ mark }, rubric, other] = [handIn, rubricOf(here, handIn), rubricOf(there, handIn)]
     if (!mark || !rubric || !other) continue
     const given = rubric.items.filter(({ id }) => mark.items.includes(id))
     const kept = given.filter(({ id }) => other.items.some((one) => one.id === id))
     const lost = given.reduce((sum, item) => sum + (kept.includes(item) ? 0 : item.points), 0)
-    marks[key] = { ...mark, items: kept.map(({ id }) => id), adjustment: mark.adjustment + lost }
+    handIn.mark = { ...mark, items: kept.map(({ id }) => id), adjustment: mark.adjustment + lost }
   }
 }
 
-/** Takes everything but the group along, and leaves nothing behind but the standing extension. */
+/** Takes along all records but the hand-ins and the group, and leaves nothing behind but the standing extension. */
 export function moveRecords(from: Learner, to: Learner, now: number): void {
-  join(to.work, from.work, inOrder)
   join(to.questions, from.questions, inOrder)
-  join(to.marks, from.marks, (one, other) => (one.at > other.at ? one : other))
   join(to.decided, from.decided, (one, other) =>
     one.at < other.at ? combine(one, other, now) : combine(other, one, now),
   )

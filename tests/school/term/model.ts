@@ -67,10 +67,16 @@ export interface Result {
 }
 
 export interface HandIn {
-  /** Only the members of a group have hand-ins of the same moment. */
+  /** The key of its lesson. */
+  lesson: string
+  /** Only the personal copies of a hand-in have the same moment. */
   at: number
-  /** For homework: the name of whoever handed it in. */
-  by?: string
+  /** The name of whoever has sent it or has taken it as a copy. Null once they have left it to the group `leftTo`. */
+  owner: string | null
+  leftTo?: string | null
+  isCopy?: boolean
+  /** `at`: when it was given. */
+  mark?: { at: number; items: string[]; adjustment: number }
   /** Equal for the same files. For an exam, the id of the sitting. */
   files: string
   quality: number
@@ -80,19 +86,18 @@ export interface HandIn {
 
 export interface Learner {
   name: string
-  work: Record<string, HandIn[]>
+  /** What counts for them, whoever has sent it. */
+  readonly work: Record<string, HandIn[]>
   /** `granted`: from when each extra attempt can be used. */
   decided: Record<string, Decided & { at: number; max: number; granted: number[] }>
-  /** `work`: when the marked work was handed in. */
-  marks: Record<string, { at: number; work: number; items: string[]; adjustment: number }>
   questions: Record<string, { at: number; text: string; answer: string | null }[]>
   group: string | null
   /** The standing extension. */
   standing: { extraDays: number; extraMinutes: number; excusedUntil: number | null }
 }
 
-export const noRecords = (): Omit<Learner, 'name'> => ({
-  ...{ work: {}, decided: {}, marks: {}, questions: {}, group: null },
+export const noRecords = (): Omit<Learner, 'name' | 'work'> => ({
+  ...{ decided: {}, questions: {}, group: null },
   standing: { extraDays: 0, extraMinutes: 0, excusedUntil: null },
 })
 
@@ -141,43 +146,82 @@ export function isHeld(learner: Learner, lesson: Lesson, now: number): boolean {
   return release === 'deadline' ? !isDue(learner, lesson, now) : release === 'on-request'
 }
 
+/** Null if the work counts as on time. */
+function daysLateOf(learner: Learner, lesson: Lesson, { at }: HandIn): number | null {
+  const due = deadlineOf(learner, lesson)
+  const days = due === null ? 0 : Math.max(0, Math.floor((clockAt(at) - clockAt(due) - MINUTE) / DAY) + 1)
+  return (learner.decided[lesson.key]?.late ?? lesson.named[learner.name]?.late ?? days > 0) ? days : null
+}
+
 /** The share of its points that work keeps. */
-function creditOf(learner: Learner, lesson: Lesson, { at }: HandIn): number {
-  const [{ late, penaltyPerDay }, due] = [rulesOf(lesson), deadlineOf(learner, lesson)]
-  const days = due === null ? 0 : Math.floor((clockAt(at) - clockAt(due) - MINUTE) / DAY) + 1
-  if (!(learner.decided[lesson.key]?.late ?? lesson.named[learner.name]?.late ?? days > 0)) return 1
+function creditOf(learner: Learner, lesson: Lesson, handIn: HandIn): number {
+  const [{ late, penaltyPerDay }, days] = [rulesOf(lesson), daysLateOf(learner, lesson, handIn)]
+  if (days === null) return 1
   return penaltyPerDay > 0 ? Math.max(late, 1 - penaltyPerDay * Math.max(days, 1)) : late
 }
 
-/** The work that counts: of the attempts that the learner had, the first with the most points after the penalty. */
-export function bestOf(learner: Learner, lesson: Lesson): { handIn: HandIn; points: number; credit: number } | null {
-  const graded = (learner.work[lesson.key] ?? []).filter(({ result }) => typeof result === 'object')
+const hasResult = ({ result }: HandIn): boolean => typeof result === 'object'
+
+/** The hand-ins for which the learner had an attempt. One that got no grade uses none, and the next of its day replaces it. */
+function allowedOf(learner: Learner, lesson: Lesson): HandIn[] {
+  const answered = (learner.work[lesson.key] ?? []).filter(({ result }) => result !== 'waiting')
   const [limit, granted] = [rulesOf(lesson).attempts ?? Infinity, learner.decided[lesson.key]?.granted ?? []]
-  const attempts: HandIn[] = []
-  for (const one of graded) {
-    const hasAttempt = attempts.length < limit + granted.filter((from) => from <= one.at).length
-    if (hasAttempt && !one.isFree && !attempts.some(({ files }) => files === one.files)) attempts.push(one)
-  }
-  const earned = ({ result }: HandIn): number =>
-    cents(((result as Result).points * checksMaximumOf(lesson)) / (result as Result).max)
-  const counting = graded
-    .filter((one) => one.isFree || attempts.includes(one))
-    .map((one) => {
-      const twins = graded.filter(({ files }) => files === one.files)
-      const handIn = twins.reduce((best, twin) => (earned(twin) > earned(best) ? twin : best), one)
-      const credit = creditOf(learner, lesson, one)
-      return { handIn, credit, points: cents(earned(handIn) * credit) }
-    })
-  return counting.toSorted((a, b) => b.points - a.points)[0] ?? null
+  const daysOf = (one: HandIn): number => daysLateOf(learner, lesson, one) ?? 0
+  const used = new Set<string>()
+  return answered.filter((one, i) => {
+    const next = answered.slice(i + 1).find(hasResult)
+    if (!hasResult(one) && next && daysOf(next) === daysOf(one)) return false
+    if (one.isFree || used.has(one.files)) return true
+    if (used.size >= limit + granted.filter((from) => from <= one.at).length) return false
+    if (hasResult(one)) used.add(one.files)
+    return true
+  })
 }
 
-function markOf({ marks }: Learner, { key, rubric }: Lesson): number | null {
-  const mark = marks[key]
+/** Work that has no mark of its own has the latest that was given. */
+function markOf({ work }: Learner, { key, rubric }: Lesson, handIn: HandIn): number | null {
+  const latest = (work[key] ?? []).flatMap((one) => one.mark ?? []).sort((a, b) => b.at - a.at)[0]
+  const mark = handIn.mark ?? latest
   if (rubric === null || mark === undefined) return null
   let points = mark.adjustment + (rubric.startsFull ? rubric.pointsMax : 0)
   for (const item of rubric.items) if (mark.items.includes(item.id)) points += item.points
   return Math.max(0, Math.min(points, rubric.pointsMax))
 }
+
+/** `points` are after the penalty, and `checked` are those without the mark. */
+interface Attempt {
+  handIn: HandIn
+  mark: number | null
+  points: number
+  checked: number
+}
+
+/** Hand-ins of the same files are one attempt, with the first one's time and the best result. It is null if none has any. */
+function attemptsIn(learner: Learner, lesson: Lesson): (Attempt | null)[] {
+  const earned = ({ result }: HandIn): number =>
+    cents(((result as Result).points * checksMaximumOf(lesson)) / (result as Result).max)
+  return [...Map.groupBy(allowedOf(learner, lesson), ({ files }) => files).values()].map((twins) => {
+    const [handIn] = twins.filter(hasResult).sort((a, b) => earned(b) - earned(a))
+    if (handIn === undefined) return null
+    const [credit, mark] = [creditOf(learner, lesson, twins[0]!), markOf(learner, lesson, handIn)]
+    return {
+      handIn,
+      mark,
+      points: cents((earned(handIn) + (mark ?? 0)) * credit),
+      checked: cents(earned(handIn) * credit),
+    }
+  })
+}
+
+/** The work that counts: the first attempt with the most points. */
+export const bestOf = (learner: Learner, lesson: Lesson): Attempt | null =>
+  attemptsIn(learner, lesson)
+    .filter((one) => one !== null)
+    .sort((a, b) => b.points - a.points)[0] ?? null
+
+/** The lesson was due before the learner joined the class. */
+export const joinedAfter = ({ standing }: Learner, lesson: Lesson): boolean =>
+  (rulesOf(lesson).due ?? Infinity) <= (standing.excusedUntil ?? 0)
 
 /** The points that the class has given by hand, out of the lesson's present maximum. */
 export function givenByHand({ decided }: Learner, lesson: Lesson): number | null {
@@ -190,7 +234,7 @@ interface Grade {
   isExcused: boolean
   /** Marks and bonus points do not help to pass. */
   passes: boolean
-  waitsFor: 'grader' | 'marker' | null
+  waitsFor: 'grader' | 'marker' | 'instructor' | null
 }
 
 export function gradeOf(learner: Learner, lesson: Lesson): Grade {
@@ -199,22 +243,22 @@ export function gradeOf(learner: Learner, lesson: Lesson): Grade {
   const none = { points: null, isExcused: false, passes: false, waitsFor: null }
   if (decided?.excused || named.excused) return { ...none, isExcused: true }
   const byHand = givenByHand(learner, lesson) ?? named.points ?? null
-  const [best, mark] = [bestOf(learner, lesson), markOf(learner, lesson)]
+  const [attempts, best] = [attemptsIn(learner, lesson), bestOf(learner, lesson)]
+  const checked = Math.max(-1, ...attempts.map((one) => one?.checked ?? -1))
   if (byHand !== null) {
-    const keepsPass = Math.min(byHand, best?.points ?? 0) >= checksMaximumOf(lesson)
+    const keepsPass = Math.min(byHand, checked) >= checksMaximumOf(lesson)
     const passes = isExam(lesson) ? byHand >= TO_PASS : byHand >= maximumOf(lesson) || keepsPass
     return { ...none, points: cents(byHand + bonus), passes }
   }
-
+  if (attempts.includes(null) && checked < checksMaximumOf(lesson)) return { ...none, waitsFor: 'instructor' }
   if (best !== null)
     return {
-      points: cents(best.points + (mark ?? 0) * best.credit + bonus),
+      points: cents(best.points + bonus),
       isExcused: false,
-      passes: best.points >= (isExam(lesson) ? TO_PASS : checksMaximumOf(lesson)),
-      waitsFor: lesson.rubric !== null && mark === null ? 'marker' : null,
+      passes: checked >= (isExam(lesson) ? TO_PASS : checksMaximumOf(lesson)),
+      waitsFor: lesson.rubric !== null && best.mark === null ? 'marker' : null,
     }
   const waitsFor = work.some(({ result }) => result === 'waiting') ? 'grader' : null
   if (bonus > 0) return { ...none, points: bonus, waitsFor }
-  const joinedLater = work.length === 0 && (rulesOf(lesson).due ?? Infinity) <= (learner.standing.excusedUntil ?? 0)
-  return { ...none, isExcused: joinedLater, waitsFor }
+  return { ...none, isExcused: work.length === 0 && joinedAfter(learner, lesson), waitsFor }
 }

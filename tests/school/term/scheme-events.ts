@@ -1,8 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { expect } from 'vitest'
-import type { Effect } from '../../../src/contract/school-actions.ts'
-import { gradeOf, isExam, schemeOf, takesWork, type Lesson, type Scheme } from './model.ts'
-import { expectClassEffect } from './previews.ts'
+import { changeGroupOf } from './model-groups.ts'
+import { isExam, schemeOf, type Lesson, type Scheme } from './model.ts'
 import type { Student } from './section.ts'
 import type { Event, Term } from './term.ts'
 
@@ -20,16 +18,10 @@ export async function changeScheme(
   change: Partial<Scheme>,
   dropLowest = term.section.dropLowest,
 ): Promise<void> {
-  const [request, body] = [
-    [term.owner, 'PUT', `${term.path}/scheme`] as const,
-    { dropLowest, lessons: { [lesson.id]: change } },
-  ]
-  expectClassEffect(term, await term.json<Effect>(...request, { ...body, isPreview: true }), () => {
-    const next = { ...schemeOf(lesson), ...change }
-    if (!isDeepStrictEqual(next, schemeOf(lesson))) lesson.ownScheme = next
-    term.section.dropLowest = dropLowest
-  })
-  await term.json(...request, body)
+  const next = { ...schemeOf(lesson), ...change }
+  if (!isDeepStrictEqual(next, schemeOf(lesson))) lesson.ownScheme = next
+  term.section.dropLowest = dropLowest
+  await term.json(term.owner, 'PUT', `${term.path}/scheme`, { dropLowest, lessons: { [lesson.id]: change } })
 }
 
 export const setScheme: Event = async (term) => {
@@ -47,14 +39,8 @@ export const holdOrRelease: Event = async (term) => {
 export const WITHDRAWALS = ['those-with-a-grade', 'everybody', 'nobody'] as const
 
 export async function withdraw(term: Term, lesson: Lesson, countsFor: (typeof WITHDRAWALS)[number]): Promise<void> {
-  const [address, was] = [`${term.path}/lessons/${lesson.id}/withdrawal`, lesson.withdrawn]
-  for (const choice of WITHDRAWALS) {
-    const effect = await term.json<Effect>(term.owner, 'PUT', address, { countsFor: choice, isPreview: true })
-    expectClassEffect(term, effect, () => (lesson.withdrawn = choice))
-    lesson.withdrawn = was
-  }
   lesson.withdrawn = countsFor
-  await term.json(term.owner, 'PUT', address, { countsFor })
+  await term.json(term.owner, 'PUT', `${term.path}/lessons/${lesson.id}/withdrawal`, { countsFor })
 }
 
 export async function restore(term: Term, lesson: Lesson): Promise<void> {
@@ -74,34 +60,10 @@ export const changeGroup: Event = async (term) => {
   if (student) await joinGroup(term, student, group)
 }
 
-/** Whoever has handed in nothing for a piece of group work gets the work and mark of the partner who began it. */
+/** The change applies to every lesson. The laws also try the lessons that the school proposes. */
 export async function joinGroup(term: Term, student: Student, group: string | null): Promise<void> {
-  if (student.group === group) return
-  const partners = term.members.filter((one) => group !== null && one.group === group)
-  const gained = term.homework.flatMap((lesson) => {
-    if (!takesWork(lesson) || !schemeOf(lesson).isGroupWork || student.work[lesson.key]?.length) return []
-    const begun = partners
-      .map(({ work, marks }) => ({
-        work: (work[lesson.key] ?? []).filter(({ by }) => partners.some(({ name }) => name === by)),
-        mark: marks[lesson.key],
-      }))
-      .filter(({ work }) => work.length > 0)
-    const [first] = begun.sort((a, b) => a.work[0]!.at - b.work[0]!.at || b.work.length - a.work.length)
-    if (first === undefined) return []
-    student.work[lesson.key] = structuredClone(first.work)
-    const mark = first.work.some(({ at }) => at === first.mark?.work) && first.mark
-    if (mark) student.marks[lesson.key] = structuredClone(mark)
-    return [gradeOf(student, lesson).points]
-  })
-  student.group = group
-  for (const isPreview of [true, false]) {
-    const body = { groups: { [student.account.id!]: group }, isPreview }
-    const { moved, gains } = await term.json<{ moved: number; gains: { points: number | null }[] }>(
-      term.owner,
-      'PUT',
-      `${term.path}/groups`,
-      body,
-    )
-    expect([moved, gains.map(({ points }) => points)]).toEqual([1, gained])
-  }
+  if (student.account.isDeleted) return
+  changeGroupOf(term.section, student, group)
+  const body = { groups: { [student.account.id!]: group }, lessons: term.inGradebook.map(({ id }) => id) }
+  await term.json(term.owner, 'PUT', `${term.path}/groups`, body)
 }

@@ -1,10 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
-import type { Effect } from '../../../src/contract/school-actions.ts'
+import { leaveGroup } from './model-groups.ts'
 import { moveRecords, translateMarks } from './model-move.ts'
-import { totalOf } from './model-total.ts'
-import { gradeOf, noRecords } from './model.ts'
-import { hasRecords, type Student } from './section.ts'
+import { noRecords, type HandIn } from './model.ts'
+import { hasRecords, type Section, type Student } from './section.ts'
 import type { Event, Term } from './term.ts'
 
 /** Learners who come and go. */
@@ -13,32 +12,25 @@ const idOf = ({ path }: { path: string }): string => path.split('/').at(-1)!
 export const inOtherSection = (term: Term, student: Student): Student =>
   term.everywhere(student).find((one) => one !== student)!
 
+function takeHandIns(section: Section, { name }: Student): HandIn[] {
+  const own = section.handIns.filter(({ owner }) => owner === name)
+  section.handIns = section.handIns.filter((one) => !own.includes(one))
+  return own
+}
+
 /** The instructor moves a present or former learner to the other section, and the platform follows. */
 export async function move(term: Term, student: Student): Promise<void> {
   const { other, time } = term
-  const [arrival, here] = [inOtherSection(term, student), totalOf(student, term)]
-  const request = [term.owner, 'PUT', `${term.path}/members/${student.account.id}/class`] as const
-  const { learners } = await term.json<Effect>(...request, { to: idOf(other), isPreview: true })
-  const own = learners.filter(({ learner }) => learner.id === student.account.id)
-  const [left, came] = [term, other].map((section) => own.find(({ classId }) => classId === idOf(section)))
-  const wasMember = student.place === 'member'
-  const earlier = other.lessons.map((lesson) => gradeOf(arrival, lesson).points)
-  const totalThere = totalOf(arrival, { section: other, time })
+  const [arrival, { section }] = [inOtherSection(term, student), term]
   // Whoever was moved away took their standing extension with them.
   if (arrival.place === 'moved') arrival.standing = noRecords().standing
-  translateMarks(student, term.lessons, other.lessons)
+  leaveGroup(section, student)
+  const moving = takeHandIns(section, student)
+  translateMarks(moving, section.lessons, other.lessons)
+  other.handIns.push(...moving)
   moveRecords(student, arrival, time)
   ;[student.place, arrival.place, student.account.home] = ['moved', 'member', other.name]
-  expect(left?.total, 'the preview').toEqual(wasMember ? { before: here, after: null } : undefined)
-  expect(came?.total.after ?? totalThere, 'the preview').toEqual(totalOf(arrival, { section: other, time }))
-  expect(
-    other.lessons.map(({ id }, i) => {
-      const listed = came?.lessons.find(({ lesson }) => lesson === id)
-      return listed ? (listed.after?.points ?? null) : came?.total.before === null ? null : earlier[i]
-    }),
-    'the preview',
-  ).toEqual(other.lessons.map((lesson) => gradeOf(arrival, lesson).points))
-  await term.json(...request, { to: idOf(other) })
+  await term.json(term.owner, 'PUT', `${term.path}/members/${student.account.id}/class`, { to: idOf(other) })
 }
 
 export const moveLearner: Event = async (term) => {
@@ -49,7 +41,8 @@ export const moveLearner: Event = async (term) => {
 /** They are back once they open an activity again. */
 export async function remove(term: Term, student: Student): Promise<void> {
   await term.json(term.owner, 'DELETE', `${term.path}/members/${student.account.id}`)
-  Object.assign(student, { place: 'removed', group: null })
+  leaveGroup(term.section, student)
+  student.place = 'removed'
 }
 
 export const removeLearner: Event = async (term) => {
@@ -62,6 +55,7 @@ export const deleteAccount: Event = async (term) => {
   const [{ account }, all] = [student, term.everywhere(student)]
   await term.json(await term.launch(student), 'POST', '/api/account/deletion', { name: student.name })
   account.isDeleted = true
+  for (const [i, section] of term.sections.entries()) leaveGroup(section, all[i]!)
   for (const one of all.filter((own) => !hasRecords(own)))
     Object.assign(one, { ...noRecords(), place: 'none', questions: one.questions })
   if (all.some(hasRecords)) {
@@ -71,6 +65,7 @@ export const deleteAccount: Event = async (term) => {
   // Somebody else of the same name takes their place in the platform.
   Object.assign(account, { id: null, isDeleted: false, subject: `${account.subject}+` })
   for (const one of all) Object.assign(one, { ...noRecords(), place: 'none' })
+  for (const section of term.sections) takeHandIns(section, student)
 }
 
 export const setArchived = (term: Term, isArchived: boolean): Promise<void> =>

@@ -1,5 +1,6 @@
 import { EXAM } from '../tiny-exam.ts'
-import { eveningOf, noRecords, type Learner, type Lesson, type Rules } from './model.ts'
+import { workOf } from './model-groups.ts'
+import { eveningOf, noRecords, type HandIn, type Learner, type Lesson, type Rules } from './model.ts'
 
 export const NAMES = ['Learner One', 'Learner Two', 'Learner Three']
 
@@ -26,26 +27,35 @@ export interface Section {
   /** Each section has its own copies, which agree on what the course says. */
   lessons: Lesson[]
   students: Student[]
+  handIns: HandIn[]
   dropLowest: number
   holdsCertificate: boolean
 }
 
-const lessonCalled = (key: string, id: string, rules: Partial<Rules>): Lesson => ({
+export const lessonCalled = (key: string, id: string, rules: Partial<Rules>): Lesson => ({
   ...{ key, id, isServed: true, extra: 0, version: 0, named: {}, own: null },
   ...{ ownScheme: null, withdrawn: null, rubric: null },
   yamlScheme: { weight: 1, counts: 'normal', release: 'at-once', isGroupWork: key === 'b' },
   yaml: { opens: null, due: null, late: 1, penaltyPerDay: 0, attempts: null, ...rules },
 })
 
-export const sectionCalled = (name: string, accounts: readonly Account[]): Section => ({
-  ...{ name, path: '', dropLowest: 0, holdsCertificate: false },
-  lessons: [
-    lessonCalled('a', '01-homework/01-a', { due: eveningOf(21), attempts: 1 }),
-    lessonCalled('b', '01-homework/02-b', { due: eveningOf(22), late: 0.5 }),
-    lessonCalled('exam', EXAM, { attempts: 1 }),
-  ],
-  students: accounts.map((account) => ({ name: account.name, account, place: 'none', ...noRecords() })),
-})
+export function sectionCalled(name: string, accounts: readonly Account[]): Section {
+  const section: Section = {
+    ...{ name, path: '', dropLowest: 0, holdsCertificate: false, handIns: [] },
+    lessons: [
+      lessonCalled('a', '01-homework/01-a', { due: eveningOf(21), attempts: 1 }),
+      lessonCalled('b', '01-homework/02-b', { due: eveningOf(22), late: 0.5 }),
+      lessonCalled('exam', EXAM, { attempts: 1 }),
+    ],
+    students: accounts.map((account) => ({
+      ...{ name: account.name, account, place: 'none', ...noRecords() },
+      get work() {
+        return workOf(section, this)
+      },
+    })),
+  }
+  return section
+}
 
 /** Gives the section `to` what the course says about the lessons of `from`. */
 export function shareCourse(from: Section, to: Section): void {

@@ -3,22 +3,18 @@ import { SignJWT } from 'jose'
 import { pino } from 'pino'
 import type { Login } from '../../../src/contract/school-lti.ts'
 import type { SignInResponse } from '../../../src/contract/school.ts'
-import { Grader } from '../../../src/grading/grader.ts'
 import { signIn } from '../../../src/school/accounts/sessions.ts'
 import { applyChange, planChange, type CourseChange } from '../../../src/school/course/change.ts'
 import { createApp } from '../../../src/school/http/app.ts'
 import { CLAIM } from '../../../src/school/lti/launch-message.ts'
-import { sendScore } from '../../../src/school/lti/passback.ts'
-import { queueDueScores } from '../../../src/school/lti/score-queue.ts'
 import { SCOPES } from '../../../src/school/lti/services.ts'
-import type { Jobs } from '../../../src/school/pg-boss.ts'
 import { ROUTES } from '../../../src/school/routes.ts'
 import { openSchool, readSchoolCourse } from '../../../src/school/school.ts'
-import { gradeSubmission } from '../../../src/school/submissions/grading.ts'
 import { diceOf, type Dice } from '../../../tools/grading/dice.ts'
 import { ORIGIN, TestSchool, type Person } from '../fixture.ts'
 import type { startPlatform } from '../lti-platform.ts'
 import { writeCourse } from './course.ts'
+import { runGrading, sendScores, takeJobs } from './jobs.ts'
 import { eveningOf, isExam, type Lesson } from './model.ts'
 import { hasRecords, NAMES, sectionCalled, type Account, type Section, type Student } from './section.ts'
 import { cloneDatabase } from '../template.ts'
@@ -176,24 +172,11 @@ export class Term extends TestSchool {
     return this.json(null, 'POST', '/api/lti/launches', { state, proof, receipt })
   }
 
-  /** Runs the jobs of a queue until it is empty. */
-  async #drain<Name extends keyof Jobs>(name: Name, run: (data: Jobs[Name]) => Promise<void>): Promise<void> {
-    const { boss } = this.school.queue
-    for (let jobs; (jobs = await boss.fetch<Jobs[Name]>(name, { batchSize: 100 })).length > 0;)
-      for (const { id, data } of jobs) {
-        await run(data)
-        await boss.complete(name, id)
-      }
+  async gradeAll(): Promise<void> {
+    for (const job of await takeJobs(this.school, 'grade')) await runGrading(this.school, job)
   }
 
-  gradeAll(): Promise<void> {
-    const attempt = { jobs: 1, seconds: 300, ended: new AbortController().signal, isLast: true }
-    return this.#drain('grade', (job) => gradeSubmission(this.school, job, new Grader(), attempt))
-  }
-
-  /** Does what the server's timer and its workers do. */
-  async sendScores(): Promise<void> {
-    await queueDueScores(this.school)
-    await this.#drain('passback', (job) => sendScore(this.school, job, true))
+  sendScores(): Promise<void> {
+    return sendScores(this.school)
   }
 }
