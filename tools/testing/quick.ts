@@ -13,7 +13,7 @@ export const QUICK: Record<string, string> = {
   lessons: 'sample trained-models walks',
   parity: 'runner sample',
   parsers: 'quick',
-  school: 'deploy step-times',
+  school: 'deploy laws/quick step-times',
 }
 
 /** In all other folders, every file is quick except these. */
