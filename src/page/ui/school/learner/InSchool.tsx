@@ -6,7 +6,7 @@ import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { AppStoresProvider, pageTimers, useAppStores, useProgress } from '../../../stores/index.ts'
 import { createStandings } from '../../../stores/school/standings.ts'
 import { SchoolSlotsContext, type SchoolSlots } from '../../common/school-slots.ts'
-import { closableToast } from '../../design/index.ts'
+import { persistentToast } from '../../design/index.ts'
 import { Message } from '../../pages/Message.tsx'
 import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
 import { Agenda, NextStep } from './Agenda.tsx'
@@ -38,7 +38,7 @@ export function InSchool({ children }: { children: ReactNode }) {
   const lesson = LESSON.exec(location)?.[1]
   useClassLessons(isList, lesson)
   const moveNotice = useStore(school.store, (state) => state.moveNotice)
-  useEffect(() => (moveNotice === '' ? undefined : closableToast(moveNotice)), [moveNotice])
+  useEffect(() => (moveNotice === '' ? undefined : persistentToast(moveNotice)), [moveNotice])
   useEffect(() => {
     if (!isList && lesson === undefined) return
     const reload = () => void store.getState().reload()
