@@ -4,6 +4,7 @@ import os
 import socket
 import time
 import urllib.parse
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -14,174 +15,224 @@ from .machine import Compose, Control
 from .wire import LabError, OnlySimulated
 
 # The longest call of a check, in real seconds. Longer ones need virtual time.
-LONGEST = float(os.environ.get('FAULTLINE_LONGEST', '60'))
-HTTP_EVENTS = {'net.connect', 'net.established', 'net.refused', 'net.close', 'net.reset', 'http.request', 'http.response', 'http.failed'}
+LONGEST = float(os.environ.get("FAULTLINE_LONGEST", "60"))
+HTTP_EVENTS = {
+    "net.connect",
+    "net.established",
+    "net.refused",
+    "net.close",
+    "net.reset",
+    "http.request",
+    "http.response",
+    "http.failed",
+}
+
+
+Answer = dict[str, Any]
 
 
 class LabApi:
-    def __init__(self, config):
+    def __init__(self, config: dict[str, Any]) -> None:
         self.config = config
-        self.processes = config['processes']
-        self.network = Network(config['links'], config['toxiproxy'], config['tap'], self.processes)
-        self.machine = Control(config['control']) if 'control' in config else Compose(config.get('folder', '.'), self.processes)
+        self.processes = config["processes"]
+        self.network = Network(config["links"], config["toxiproxy"], config["tap"], self.processes)
+        self.machine = (
+            Control(config["control"]) if "control" in config else Compose(config.get("folder", "."), self.processes)
+        )
         self.brokers = Brokers(self.processes, self.reach)
         self.began = time.time_ns()
 
-    def now(self):
+    def now(self) -> int:
         return time.time_ns() - self.began
 
     # -- the world of a check --------------------------------------------------------------------------------------------
-    def open(self):
+    def open(self) -> str:
         """Starts everything again. Returns what is wrong, or ''."""
         self.network.clear_all()
         problem = self.machine.fresh()
         if problem:
             return problem
         for process in self.processes:
-            problem = self.wait_ready(process, self.config.get('patience', 60))['problem']
+            problem = self.wait_ready(process, self.config.get("patience", 60))["problem"]
             if problem:
-                return f'{problem}\n{self.machine.logs(process)}'
+                return f"{problem}\n{self.machine.logs(process)}"
         self.network.forget()
         self.began = time.time_ns()
-        return ''
+        return ""
 
-    def clear_all(self):
+    def clear_all(self) -> None:
         self.network.clear_all()
 
-    def close(self):
+    def close(self) -> None:
         self.network.clear_all()
 
-    def sleep(self, seconds):
-        _in_time(seconds, f'lab.sleep({seconds:g})')
+    def sleep(self, seconds: float) -> None:
+        _in_time(seconds, f"lab.sleep({seconds:g})")
         time.sleep(seconds)
 
-    def send(self, method, url, headers, body, timeout, times, every, seconds):
+    def send(
+        self,
+        method: str,
+        url: str,
+        headers: list[list[str]],
+        body: str,
+        timeout: float,
+        times: int | None,
+        every: float,
+        seconds: float,
+    ) -> Answer:
         count = times if times is not None else int(seconds / every + 1e-9)
-        _in_time((count - 1) * every, f'{count} requests in {count * every:g} s')
+        _in_time((count - 1) * every, f"{count} requests in {count * every:g} s")
         parts = urllib.parse.urlsplit(url)
-        self.reach(parts.hostname, parts.port or 80)  # An error in a sender's thread would be lost.
-        answers = clients.send_all(count, every, lambda: clients.send_one(self.reach, method, url, headers, body, timeout))
-        return {'responses': answers}
+        self.reach(parts.hostname or "", parts.port or 80)  # An error in a sender's thread would be lost.
+        answers = clients.send_all(
+            count, every, lambda: clients.send_one(self.reach, method, url, headers, body, timeout)
+        )
+        return {"responses": answers}
 
-    def at_once(self, requests: list[dict[str, Any]]) -> dict[str, Any]:
+    def at_once(self, requests: list[dict[str, Any]]) -> Answer:
         with ThreadPoolExecutor(max(1, len(requests))) as pool:
-            return {'responses': list(pool.map(lambda request: clients.send_one(self.reach, **request), requests))}
+            return {"responses": list(pool.map(lambda request: clients.send_one(self.reach, **request), requests))}
 
-    def reach(self, host, port):
+    def reach(self, host: str, port: int) -> tuple[str, int]:
         """Returns the address of a service's port from here, through the client's own link. A single replica has no link, and is reached directly."""
-        if host in self.config.get('absent', ()):
-            raise OnlySimulated(f'a request to {host}, which does not run here')
-        address = self.config['client'].get(f'{host}:{port}')
-        if address is None and host in self.processes and self.processes[host]['service'] != host:
-            address = self.processes[host]['address']
-            if sum(one['address'] == address for one in self.processes.values()) > 1:
-                raise OnlySimulated('a request to one of several replicas: they share an address')
+        if host in self.config.get("absent", ()):
+            raise OnlySimulated(f"a request to {host}, which does not run here")
+        address = self.config["client"].get(f"{host}:{port}")
+        if address is None and host in self.processes and self.processes[host]["service"] != host:
+            address = self.processes[host]["address"]
+            if sum(one["address"] == address for one in self.processes.values()) > 1:
+                raise OnlySimulated("a request to one of several replicas: they share an address")
         if address is None:
-            raise LabError(f'{host}:{port} is not to be reached from here; there are {", ".join(self.config["client"])}')
-        name, _, number = address.rpartition(':')
+            raise LabError(
+                f"{host}:{port} is not to be reached from here; there are {', '.join(self.config['client'])}"
+            )
+        name, _, number = address.rpartition(":")
         return name, int(number)
 
     # -- faults ------------------------------------------------------------------------------------------------------------
-    def arm(self, spec, scope):
-        return {'id': self.network.arm(spec, scope)}
+    def arm(self, spec: dict[str, Any], scope: dict[str, Any]) -> Answer:
+        return {"id": self.network.arm(spec, scope)}
 
-    def clear(self, id):
+    def clear(self, id: str) -> None:
         self.network.clear(id)
 
     # -- experiments -------------------------------------------------------------------------------------------------------
-    def experiment(self, **_asked):
-        raise OnlySimulated('experiments of a check: they need a lab with other services; `chaos run` runs one on these')
+    def experiment(self, **_asked: object) -> None:
+        raise OnlySimulated(
+            "experiments of a check: they need a lab with other services; `chaos run` runs one on these"
+        )
 
-    def run_tests(self, **_asked):
-        raise OnlySimulated('tests of your own, on services that a check brings; run them with `pytest`')
+    def run_tests(self, **_asked: object) -> None:
+        raise OnlySimulated("tests of your own, on services that a check brings; run them with `pytest`")
 
     def kubectl(self, **_asked: object) -> None:
-        raise OnlySimulated('kubectl: these services run in Docker Compose, not in a cluster')
+        raise OnlySimulated("kubectl: these services run in Docker Compose, not in a cluster")
 
     deploy = kubectl
 
-    def every_order(self, **_asked):
-        raise OnlySimulated('every order of events: nobody can put real messages in order')
+    def every_order(self, **_asked: object) -> None:
+        raise OnlySimulated("every order of events: nobody can put real messages in order")
 
-    def random_faults(self, **_asked):
-        raise OnlySimulated('objectives over runs with random faults: they take hours in real time')
+    def random_faults(self, **_asked: object) -> None:
+        raise OnlySimulated("objectives over runs with random faults: they take hours in real time")
 
-    def image(self, **_asked):
-        raise OnlySimulated('the layers of an image; `docker build` and `docker history` show them')
+    def image(self, **_asked: object) -> None:
+        raise OnlySimulated("the layers of an image; `docker build` and `docker history` show them")
 
     def bill(self, **_asked: object) -> None:
-        raise OnlySimulated('the bill: only the simulated cloud meters what functions use')
+        raise OnlySimulated("the bill: only the simulated cloud meters what functions use")
 
-    def test_rules(self, **_asked):
-        raise OnlySimulated('unit tests for alerting rules; `promtool test rules` runs them')
+    def test_rules(self, **_asked: object) -> None:
+        raise OnlySimulated("unit tests for alerting rules; `promtool test rules` runs them")
 
     # -- services ----------------------------------------------------------------------------------------------------------
-    def crash(self, process):
+    def crash(self, process: str) -> None:
         self._each(process, self.machine.crash)
 
-    def stop(self, process):
+    def stop(self, process: str) -> None:
         self._each(process, self.machine.stop)
 
-    def restart(self, process):
+    def restart(self, process: str) -> None:
         self._each(process, self.machine.restart)
 
-    def running(self, process):
-        return {'running': any(self._each(process, self.machine.running))}
+    def running(self, process: str) -> Answer:
+        return {"running": any(self._each(process, self.machine.running))}
 
-    def logs(self, process):
-        return {'text': ''.join(self._each(process, self.machine.logs))}
+    def logs(self, process: str) -> Answer:
+        return {"text": "".join(self._each(process, self.machine.logs))}
 
-    def wait_ready(self, process, within):
+    def wait_ready(self, process: str, within: float) -> Answer:
         """Waits until the first port accepts a connection. This bypasses toxiproxy, because a fault must not hide that the service is up."""
         until = time.monotonic() + within
         for name in self._named(process):
-            address = self.processes[name]['address']
+            address = self.processes[name]["address"]
             if address is not None and not _listens(address, until):
-                return {'problem': f'{name} is not ready after {within:g} s: nothing listens on {address}'}
-        return {'problem': ''}
+                return {"problem": f"{name} is not ready after {within:g} s: nothing listens on {address}"}
+        return {"problem": ""}
 
-    def _named(self, name):
+    def _named(self, name: str) -> list[str]:
         """Returns the processes that a name means: a single one, or all replicas of a service."""
-        found = [process for process, one in self.processes.items() if name in (process, one['service'])]
+        found = [process for process, one in self.processes.items() if name in (process, one["service"])]
         if not found:
-            raise LabError(f'there is no service {name}; there are {", ".join(self.processes)}')
+            raise LabError(f"there is no service {name}; there are {', '.join(self.processes)}")
         return found
 
-    def _each(self, name, do):
+    def _each(self, name: str, do: Callable[[str], Any]) -> list[Any]:
         return [do(process) for process in self._named(name)]
 
     # -- what happened -----------------------------------------------------------------------------------------------------
-    def events(self, since, kind=None, from_=None, to=None, process=None):
-        wanted = {'kind': kind, 'from': from_, 'to': to, 'process': process}
-        found = [{**event, 't': max(0, event['t'] - self.began)} for event in self._seen(kind, process)]
-        return {'events': [event for event in found if event['t'] >= since
-                           and all(value is None or self._is(event.get(name), value) for name, value in wanted.items())]}
+    def events(
+        self,
+        since: int,
+        kind: str | None = None,
+        from_: str | None = None,
+        to: str | None = None,
+        process: str | None = None,
+    ) -> Answer:
+        wanted = {"kind": kind, "from": from_, "to": to, "process": process}
+        found = [{**event, "t": max(0, event["t"] - self.began)} for event in self._seen(kind, process)]
+        return {
+            "events": [
+                event
+                for event in found
+                if event["t"] >= since
+                and all(value is None or self._is(event.get(name), value) for name, value in wanted.items())
+            ]
+        }
 
-    def _seen(self, kind, process):
-        if kind == 'bus.produce' and process in self.brokers:
-            return self.brokers.ask(process, 'messages')
+    def long_body(self, **_asked: object) -> None:
+        raise OnlySimulated("a search for leaks in a response of more than 16 KiB: the tap keeps only its beginning")
+
+    def _seen(self, kind: str | None, process: str | None) -> list[dict[str, Any]]:
+        if kind == "bus.produce" and process in self.brokers:
+            return self.brokers.ask(process, "messages")
         if kind not in HTTP_EVENTS:
-            raise OnlySimulated(f'events of {kind or "every kind"}: the tap between real services sees connections and HTTP only')
-        if kind in ('net.connect', 'net.refused') and self.network.has_refused:
-            raise OnlySimulated('counting connections to a service that was down: toxiproxy refuses them before the tap sees them')
+            raise OnlySimulated(
+                f"events of {kind or 'every kind'}: the tap between real services sees connections and HTTP only"
+            )
+        if kind in ("net.connect", "net.refused") and self.network.has_refused:
+            raise OnlySimulated(
+                "counting connections to a service that was down: toxiproxy refuses them before the tap sees them"
+            )
         return self.network.events()
 
-    def _is(self, name, asked):
-        return name == asked or (name in self.processes and self.processes[name]['service'] == asked)
+    def _is(self, name: str | None, asked: str) -> bool:
+        return name == asked or (name in self.processes and self.processes[name]["service"] == asked)
 
     # -- event buses -------------------------------------------------------------------------------------------------------
-    def publish(self, process, message, times):
-        self.brokers.ask(process, 'publish', message, times)
+    def publish(self, process: str, message: dict[str, Any], times: int) -> None:
+        self.brokers.ask(process, "publish", message, times)
 
-    def lag(self, process, queue, channel=None):
-        return {'lag': self.brokers.ask(process, 'lag', queue, channel)}
+    def lag(self, process: str, queue: str, channel: str | None = None) -> Answer:
+        return {"lag": self.brokers.ask(process, "lag", queue, channel)}
 
-    def replay(self, process, from_):
-        self.brokers.ask(process, 'replay', from_['queue'], from_['channel'], from_['offset'], from_.get('partition'))
+    def replay(self, process: str, from_: dict[str, Any]) -> None:
+        self.brokers.ask(process, "replay", from_["queue"], from_["channel"], from_["offset"], from_.get("partition"))
 
 
-def _listens(address, until):
-    host, _, port = address.rpartition(':')
+def _listens(address: str, until: float) -> bool:
+    host, _, port = address.rpartition(":")
     while time.monotonic() < until:
         try:
             with socket.create_connection((host, int(port)), timeout=1):
@@ -191,6 +242,8 @@ def _listens(address, until):
     return False
 
 
-def _in_time(seconds, what):
+def _in_time(seconds: float, what: str) -> None:
     if seconds > LONGEST:
-        raise OnlySimulated(f'{what}: real time, more than the {LONGEST:g} s that a check may wait here (FAULTLINE_LONGEST)')
+        raise OnlySimulated(
+            f"{what}: real time, more than the {LONGEST:g} s that a check may wait here (FAULTLINE_LONGEST)"
+        )

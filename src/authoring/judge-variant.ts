@@ -1,3 +1,4 @@
+import { filterUndecided } from '../contract/check-outcome.ts'
 import type { CheckResult, Verdict } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
 import { mutantAdvice } from './mutant-advice.ts'
@@ -29,8 +30,10 @@ interface Finding {
 export function judgeVariant(variant: Variant, verdict: Verdict, logOf: ServiceLogLookup): Judgement {
   const seeds = [...Map.groupBy(verdict.results, (result) => result.seed)]
   const broken = verdict.results
-    .filter((result) => result.outcome === 'error')
-    .map((result) => finding(`${getCheckName(result)} is broken`, result, logOf))
+    .filter(({ outcome }) => outcome === 'error' || outcome === 'undecided')
+    .map((result) =>
+      finding(`${getCheckName(result)} is ${result.outcome === 'error' ? 'broken' : 'undecided'}`, result, logOf),
+    )
   // Generated traffic runs on one seed, and speaks for all.
   const generated = verdict.results.filter(({ isGenerated }) => isGenerated && variant.kind !== 'solution')
   const findings = seeds.flatMap(([seed, results]) =>
@@ -147,6 +150,8 @@ function told(findings: Finding[]): string[] {
 function summaryOf({ kind }: Variant, { results, ...score }: Verdict): string {
   const names = new Set(results.map(getCheckName))
   const failed = new Set(filterFailed(results).map(getCheckName))
+  const undecided = new Set(filterUndecided(results).map(getCheckName))
+  if (undecided.size > 0) return `leaves ${[...undecided].join(', ')} undecided`
   if (kind === 'step') return `passes ${plural(names.size - failed.size, 'check')}`
   if (kind === 'mutant' && failed.size > 0) return `fails ${[...failed].join(', ')}`
   return formatCheckTally(failed.size, names.size, score)

@@ -1,5 +1,5 @@
 import { diffLines } from 'diff'
-import { isFailure } from '../contract/check-outcome.ts'
+import { isFailure, isProvedFailure } from '../contract/check-outcome.ts'
 import { HOME } from '../contract/container.ts'
 import { getFileText, selectTextFiles, type Files } from '../contract/files.ts'
 import type { CheckRequest, CheckResult, Verdict } from '../contract/grade.ts'
@@ -80,7 +80,7 @@ async function findSurvivors(
   onTried: MutationOptions['onTried'],
 ): Promise<Mutation[]> {
   const solved = await host.inSandbox((runtime) => check(host, lesson, {}, { countInstructions: true }, runtime))
-  const problem = solved.error || findFailure(solved)?.message
+  const problem = solved.error || solved.results.find(isFailure)?.message
   if (problem !== undefined)
     throw new UsageError(
       `The solution must pass its checks first, or every mistake would seem to be caught: ${problem}`,
@@ -89,7 +89,7 @@ async function findSurvivors(
   const survives = async (mutation: Mutation, runtime: SandboxRuntime): Promise<boolean> => {
     const changed = { [mutation.file]: mutation.source }
     const verdict = await check(host, lesson, changed, { first: order.for(mutation) }, runtime)
-    const killer = findFailure(verdict)
+    const killer = verdict.results.find(isProvedFailure)
     if (killer && !killer.notStarted) order.record(killer.id, mutation)
     onTried?.(mutation, killer)
     return verdict.error === '' && !killer
@@ -97,8 +97,6 @@ async function findSurvivors(
   const survived = await Promise.all(mutations.map((one) => host.inSandbox((runtime) => survives(one, runtime))))
   return mutations.filter((_, i) => survived[i])
 }
-
-const findFailure = ({ results }: Verdict): CheckResult | undefined => results.find(isFailure)
 
 async function generateMutations({ solution }: Lesson, mutator: Files, runtime: SandboxRuntime): Promise<Mutation[]> {
   const programs = Object.fromEntries(

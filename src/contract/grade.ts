@@ -110,7 +110,8 @@ export const checkResultSchema = z.object({
   /** The docstring's first line, or the name in words. */
   title: z.string(),
   seed: z.int(),
-  outcome: z.enum(['passed', 'failed', 'error', 'skipped']),
+  /** [G87] A check is undecided if the lab gave up on an assertion. It earns no points, and work with it gets no grade. */
+  outcome: z.enum(['passed', 'failed', 'undecided', 'error', 'skipped']),
   points: z.number(),
   ...guarding,
   hidden: z.boolean(),

@@ -56,7 +56,7 @@ export async function gradeAll(
       const { learner, lesson, graded, files, problem, key } = attempt
       const given = await grader.grade(graded, files, problem, { seconds, randomRuns, ended: ended.signal })
       if (ended.signal.aborted) return
-      if (!given.isTransient) await kept.put(key, given)
+      if (!given.isUngraded) await kept.put(key, given)
       grades.set(key, given)
       const result = given.isUngraded ? 'no grade' : `${given.points} of ${given.pointsMax}`
       process.stderr.write(

@@ -1,6 +1,7 @@
 import pidusage from 'pidusage'
 import { getErrorMessage } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
+import { filterUndecided } from '../contract/check-outcome.ts'
 import { copiesFile, mountsFile } from '../contract/container.ts'
 import { buildExplainOption } from '../contract/explain-option.ts'
 import { isSameContent, type Files } from '../contract/files.ts'
@@ -301,10 +302,16 @@ function gradeOf(lesson: Lesson, { points, pointsMax, error, results }: Verdict)
   const checks = results.map((result) => gradedCheck(result, lesson))
   // The judge runs none of the learner's code, so its failure is that of the checks or of the grader.
   if (error !== '') return { points: 0, pointsMax: lesson.points, problem: error, ...UNGRADED, checks }
+  const [undecided] = filterUndecided(checks)
+  if (undecided) return { points: 0, pointsMax, problem: explainUndecided(undecided), ...UNGRADED, checks }
   const dead = results.find(({ notStarted }) => notStarted)
   const notStarted = dead && { ...dead.notStarted!, message: dead.message }
   return { points, pointsMax, problem: '', ...(notStarted && { notStarted }), checks }
 }
+
+/** [GR23] Learners read this, so it says nothing about a hidden check. */
+const explainUndecided = ({ hidden, title, message }: GradedCheck): string =>
+  `${hidden ? 'a hidden check is undecided.' : `the check “${title}” is undecided. ${message}`} An instructor has to give the points, or correct the check`
 
 function gradedCheck(
   { id, title, seed, outcome, points, guard, cost, hidden, message, hint, hash, cause }: CheckResult,

@@ -193,3 +193,26 @@ it('the course has its title, also when a single lesson is graded', async () => 
   expect((await loadGradedLessons(dir, undefined)).title).toBe('Caching')
   expect((await loadGradedLessons('.', path.join(dir, 'lessons', ID))).title).toBe('Caching')
 })
+
+describe('[GR23] work with an undecided check', () => {
+  const idle = '    for point in lab.crash_points("greeter"):\n        with point:\n            pass\n'
+  const withCheck = (marks: string, more = '') =>
+    load(courseAt({ 'checks/test_more.py': `import pytest\n${marks}\ndef test_crashes(lab):\n${more}${idle}` }))
+
+  it.each([
+    ['', /^the check “Crashes” is undecided\. .*no crash was tried/],
+    ['@pytest.mark.hidden', /^a hidden check is undecided\. An instructor/],
+  ])('gets no grade, with as much of the reason as “%s” allows', async (marks, reason) => {
+    const given = await grade(await withCheck(marks), SOLUTION)
+    expect([given.isUngraded, given.isTransient, given.problem]).toEqual([
+      true,
+      undefined,
+      expect.stringMatching(reason),
+    ])
+  })
+
+  it('is graded if another seed fails that check anyway', async () => {
+    const graded = await withCheck('@pytest.mark.seeds(1, 2)', '    assert lab.seed == 1\n')
+    expect(await grade(graded, SOLUTION)).toMatchObject({ points: 3, pointsMax: 4, problem: '' })
+  })
+})

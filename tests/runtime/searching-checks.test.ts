@@ -94,6 +94,12 @@ it('[G18] and passes what is right in every order, in which the check then goes 
   expect(result).toMatchObject({ outcome: 'passed', message: '' })
 })
 
+it('[G87] a search that reaches its limit leaves the check undecided', async () => {
+  const few = EVERY_ORDER.replace('recovery=5', 'recovery=5, most=3').replace('seen > 20', 'seen == 3')
+  const { result } = await check(requestOf({ ...lab, 'orders/main.py': orders.replace(AT_ONCE, IN_TURN) }, few))
+  expect(result).toMatchObject({ outcome: 'undecided', message: expect.stringContaining('3 orders of events') })
+})
+
 const OBJECTIVES = `
 def test_objectives(lab):
     numbers = []

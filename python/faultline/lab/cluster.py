@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from .records import Response
+from .wire import ask
 
 
 def arguments_of(command: str | Sequence[str]) -> list[str]:
@@ -76,6 +77,8 @@ class Deployed:
     def assert_no_failures(self) -> None:
         """Fails if a request failed, and says how."""
         __tracebackhide__ = True
+        if not self.responses:
+            ask("undecided", reason="the deployment was over before a request was sent, so none could fail")
         if not self.failed:
             return
         first = self.failed[0]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from .wire import LabError
+from .wire import LabError, ask
 
 # The kinds of crash points (docs/SPEC.md, F17), in the order in which they are tried.
 KINDS = ("step", "file")
@@ -44,6 +44,7 @@ class CrashPoint:
 
 def sweep(lab: Any, service: str, most: int) -> Iterator[CrashPoint]:
     """Yields CrashPoints of each kind, until the service does not reach one."""
+    has_struck = False
     for at in KINDS:
         for nth in range(1, most + 1):
             point = CrashPoint(lab, service, at, nth)
@@ -52,7 +53,10 @@ def sweep(lab: Any, service: str, most: int) -> Iterator[CrashPoint]:
                 raise LabError("lab.crash_points(): use each point in a `with point:` block")
             if not point.struck:
                 break
+            has_struck = True
         else:
             raise AssertionError(
                 f"{service} was killed at {most} points and still had more steps to take: it never becomes idle"
             )
+    if not has_struck:
+        ask("undecided", reason=f"{service} did nothing while it was to be killed, so no crash was tried")

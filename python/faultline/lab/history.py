@@ -8,13 +8,15 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, unquote, urlsplit
 
-from . import linearizability
 from .lab import Lab
 from .records import Event, Headers, Response
 from .wire import LabError, ask
 
 ROUTE = re.compile(r"(?:([A-Z|]+) )?(/[^\s?]*)")
 PARAMETER = re.compile(r"\{\w+\}")
+# How far the search for an order goes. Once a check is undecided, only a quick failure can still change that.
+MOST_STEPS = 30_000
+STEPS_ONCE_UNDECIDED = 2_000
 
 
 class Disturbance(NamedTuple):
@@ -153,12 +155,13 @@ class History:
     def assert_no_leak(self, *secrets: str) -> None:
         """See Lab.assert_no_leak."""
         __tracebackhide__ = True
-        from .invariants import assert_no_leak_in
+        from .invariants import assert_no_leak_in, read_long_body
 
         for one in self.requests():
             if one.status >= 400 or secrets:
                 sent = [one.url, one.request_text, *one.request_headers.values()]
-                assert_no_leak_in(str(one), sent, one.status, [one.text, *one.headers.values()], secrets)
+                text = read_long_body(one.seq, str(one)) if one.is_cut else ""
+                assert_no_leak_in(str(one), sent, one.status, [text or one.text, *one.headers.values()], secrets)
 
     def assert_within(self, seconds: float, *routes: str, to: str | None = None) -> None:
         """Fails if a caller waited longer, unless a fault was holding up that service itself or the caller's link."""
@@ -175,9 +178,25 @@ class History:
 
         The model asserts that the response fits the state, and updates the state. Requests that overlap are tried in any
         order. A write that `is_uncertain` is tried both with and without its effect, so apply it without assertions.
+        If there are too many orders to try, the check is undecided.
         """
         __tracebackhide__ = True
-        linearizability.check(model, state, list(requests))
+        from . import linearizability
+
+        history = list(requests)
+        try:
+            linearizability.check(model, state, history, _may_go_on)
+        except linearizability.GaveUp:
+            ask(
+                "undecided",
+                reason=f"so many of {len(history)} requests overlapped or got no definite response that the lab could not try "
+                "all their orders, and none of those that it tried explains the responses",
+            )
+
+
+def _may_go_on(steps: float) -> bool:
+    """Asking also renews the check's budget of instructions."""
+    return steps < (STEPS_ONCE_UNDECIDED if ask("alive")["isUndecided"] else MOST_STEPS)
 
 
 def _seconds(ns: int | None) -> float:

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import Any
 
-from .wire import LabError
+from .wire import LabError, ask
 
 TRACEBACK = re.compile(r'Traceback \(most recent call last\)|File \\?"[^"\n]+\.py\\?", line \d+')
 # A bare name counts only if it is a well-known one: an API may call its own error code "ValidationError".
@@ -21,6 +21,8 @@ INTERNALS = {
     ),
 }
 EXCERPT = 60
+# The log keeps this much of a body.
+LOGGED_BYTES = 16 * 1024
 
 
 def assert_exactly_once(
@@ -49,8 +51,20 @@ def assert_no_leak(lab: Any, secrets: Sequence[str], since: float) -> None:
     for response in lab.events("http.response", from_="client", since=since):
         request = requests[response.exchange]
         sent = [request.path, request.body.text, *(value for _, value in request.headers)]
-        received = [response.body.text, *(value for _, value in response.headers)]
-        assert_no_leak_in(f"{request.method} {request.path}", sent, response.status, received, secrets)
+        name = f"{request.method} {request.path}"
+        text = read_long_body(response.seq, name) if response.body.size > LOGGED_BYTES else ""
+        received = [text or response.body.text, *(value for _, value in response.headers)]
+        assert_no_leak_in(name, sent, response.status, received, secrets)
+
+
+def read_long_body(seq: int, request: str) -> str:
+    """Returns all of a response that is cut in the log. If that is gone, returns "", and the check is undecided."""
+    text = ask("long_body", seq=seq)["text"]
+    if not text:
+        ask(
+            "undecided", reason=f"the lab has kept only the start of the response to {request}, so it could miss a leak"
+        )
+    return text
 
 
 def assert_no_leak_in(request: str, sent: list[str], status: int, received: list[str], secrets: Sequence[str]) -> None:

@@ -1,4 +1,4 @@
-import { isFailure } from '../../contract/check-outcome.ts'
+import { isProvedFailure } from '../../contract/check-outcome.ts'
 import type { Bug, Challenge } from '../../contract/defence.ts'
 import { describeSymptom, type Symptom } from '../../course/review/symptoms.ts'
 import type { Changes, Mistake } from './changes.ts'
@@ -133,5 +133,5 @@ async function failsCheck(subject: Subject, { change }: Bug, name: string): Prom
   const run = runWith(subject, change)
   const request = { run, checks: subject.lesson.checks, seeds: [run.seed], names: [name], untilFailed: true }
   const { results } = await subject.runtime.check(request, { result() {}, log() {} }, subject.world)
-  return results.some(isFailure)
+  return results.some(isProvedFailure)
 }

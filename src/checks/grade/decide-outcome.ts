@@ -14,6 +14,13 @@ export function decideOutcome({ outcome, message }: Outcome, log: readonly LabEv
   return missing === undefined ? { outcome, message } : { outcome: 'error', message: `call_error: ${missing}` }
 }
 
+/** [G87] The result of a check whose assertions have held, although the lab could not finish one of them. */
+export const leaveUndecided = (reason: string): Outcome & Pick<CheckResult, 'hint'> => ({
+  outcome: 'undecided',
+  message: `The lab could not decide this check: ${reason}.`,
+  hint: '',
+})
+
 /**
  * A process reports a name that it cannot resolve yet, but another process may have it, or it may be imported later. A
  * fault with `times=0` only lists calls, so it may name functions that a solution does not use.

@@ -56,6 +56,8 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
     /** `seq` of the answers that the failing check was examining. */
     looked_at: z.array(z.int()),
   }),
+  /** [G87] The check may still fail, but it can no longer pass. */
+  z.object({ op: z.literal('undecided'), reason: z.string() }),
   z.object({ op: z.literal('unseen_seed') }),
   // the world of a check
   z.object({ op: z.literal('open'), seed: z.int() }),
@@ -128,6 +130,8 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
   /** `route`: a regular expression for METHOD PATH. */
   z.object({ op: z.literal('exchanges'), from: z.nullable(name), route: z.string() }),
   z.object({ op: z.literal('disturbances') }),
+  /** `seq`: that of a response whose body is cut in the log. */
+  z.object({ op: z.literal('long_body'), seq: z.int() }),
   /** A fault draws its random numbers by its `id`, which is otherwise made up. */
   z.object({
     op: z.literal('arm'),

@@ -39,6 +39,7 @@ type WorldRequest = Exclude<
       | 'generate'
       | 'limits'
       | 'note'
+      | 'undecided'
   }
 >
 
@@ -93,6 +94,8 @@ export class LabApi {
         return { isDrained: await this.#requests.drain(request.within) }
       case 'exchanges':
         return { exchanges: this.#history.exchanges(request) }
+      case 'long_body':
+        return { text: this.#requests.longBodies.find(world.log.events[request.seq]) }
       case 'disturbances':
         return { disturbances: this.#history.disturbances() }
       case 'kubectl':

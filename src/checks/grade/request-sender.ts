@@ -3,6 +3,7 @@ import { LIMITS } from '../../contract/limits.ts'
 import { msToNs, SECOND, type Ns } from '../../lib/time.ts'
 import { CheckMistake, WorldEnded, type RequestOf } from './judge-protocol.ts'
 import { runWorld, type LabWorld } from './advance-time.ts'
+import { LongBodies } from './long-bodies.ts'
 
 /** The answer to one request in the form for the check. */
 interface Answered {
@@ -26,6 +27,7 @@ const GRACE = msToNs(1)
 
 /** Sends the requests of one check, and lets time pass until they are answered. */
 export class RequestSender {
+  readonly longBodies = new LongBodies()
   readonly #world: LabWorld
   readonly #name: string
   readonly #outcomes = new Map<string, Outcome>()
@@ -44,6 +46,7 @@ export class RequestSender {
     this.#name = name
     world.hearBodies?.((request, text) => {
       this.#whole.set(request, text)
+      this.longBodies.keep(request, text)
       this.#size += text.length
     })
   }

@@ -1,11 +1,11 @@
-import { isFailure } from '../../contract/check-outcome.ts'
+import { isFailure, isProvedFailure } from '../../contract/check-outcome.ts'
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { CallerGuard } from './caller-guard.ts'
 import { Causes } from './cause/causes.ts'
-import { decideOutcome } from './decide-outcome.ts'
+import { decideOutcome, leaveUndecided } from './decide-outcome.ts'
 import { LabApi } from './lab-api.ts'
 import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
 import { runExperimentFile } from './experiment/run.ts'
@@ -117,6 +117,8 @@ class Session {
   /** With `untilFailed` or a `plan`: the places of the checks that are still to run. */
   #untried: number[] = []
   /** [G51] What its generated traffic has sent and noticed; null until that begins. */
+  /** [G87] Why the check can no longer pass; '' while it can. */
+  #undecided = ''
   #generated: { sent: RequestOf<'dispatch' | 'send'>[]; notes: string[] } | null = null
   #broken = ''
   #hasCollected = false
@@ -133,7 +135,7 @@ class Session {
     this.#crashes = new StartUpCrashes(request.run.lab, this.#worlds)
     this.#causes = new Causes(request, this.#worlds)
     this.#guard = request.callerLimit === undefined ? null : new CallerGuard(request.callerLimit)
-    this.#search = new SearchInCheck(request, deps.searches)
+    this.#search = new SearchInCheck(request, deps.searches, (reason) => (this.#undecided ||= reason))
     this.#yieldNow = yieldRegularly(deps.realNow)
   }
 
@@ -184,6 +186,7 @@ class Session {
   async #do(request: JudgeRequest): Promise<Answer> {
     switch (request.op) {
       case 'alive':
+        return { isUndecided: this.#undecided !== '' }
       case 'ready':
         return {}
       case 'collected':
@@ -232,6 +235,9 @@ class Session {
         }
       case 'limits':
         return { limits: findSourceLimits(this.#request.run.files, request.path) }
+      case 'undecided':
+        this.#undecided ||= request.reason
+        return {}
       case 'note':
         this.#generated?.notes.push(request.text)
         return {}
@@ -280,6 +286,7 @@ class Session {
     this.#shown = null
     this.#opened = null
     this.#generated = null
+    this.#undecided = ''
   }
 
   async #open(seed: number): Promise<Answer> {
@@ -391,6 +398,7 @@ class Session {
     const whole = {
       ...result,
       ...(this.#opened && decideOutcome(result, this.#opened.world.log.events, this.#request.isGraded === true)),
+      ...(this.#undecided && result.outcome === 'passed' && leaveUndecided(this.#undecided)),
       events: (this.#shown ? null : this.#notStarted?.events) ?? shown?.events ?? [],
       ...(shown?.request === undefined ? {} : { request: shown.request }),
       at: shown?.at ?? world?.now ?? 0,
@@ -430,7 +438,7 @@ class Session {
     if (failure && outcome === 'failed') return { result: { ...result, notStarted: failure }, shown }
     if (!this.#opened || this.#notStarted || this.#deps.isSteered || outcome === 'skipped') return { result, shown }
     const { world, at: openedAt } = this.#opened
-    const crash = await this.#crashes.after(world, { seed, openedAt, hasFailed: outcome !== 'passed' })
+    const crash = await this.#crashes.after(world, { seed, openedAt, hasFailed: isProvedFailure(result) })
     if (!crash) return { result, shown }
     const {
       notStarted: { problem, log, events, failure: notStarted },

@@ -3,7 +3,7 @@ import type { LabEvent } from '../../contract/events.ts'
 import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
 import { LabApi } from './lab-api.ts'
 import { CheckMistake, type RequestOf } from './judge-protocol.ts'
-import { NotFound, type Search, type Searches } from './search-port.ts'
+import { NotFound, Unfinished, type Search, type Searches } from './search-port.ts'
 import type { GradeWorld } from './advance-time.ts'
 
 type Begin = RequestOf<'every_order'> | RequestOf<'random_faults'>
@@ -18,10 +18,12 @@ export class SearchInCheck {
   readonly #request: CheckRequest
   readonly #searches: Searches | undefined
   readonly #kept = new Map<string, FailureEvidence>()
+  readonly #onUnfinished: (reason: string) => void
   #search: Search | null = null
   #current: Looked | null = null
 
-  constructor(request: CheckRequest, searches: Searches | undefined) {
+  constructor(request: CheckRequest, searches: Searches | undefined, onUnfinished: (reason: string) => void) {
+    this.#onUnfinished = onUnfinished
     this.#request = request
     this.#searches = searches
   }
@@ -55,7 +57,10 @@ export class SearchInCheck {
       return this.#current
     } catch (error) {
       if (error instanceof NotFound) return error.message
-      throw error
+      if (!(error instanceof Unfinished)) throw error
+      this.#onUnfinished(error.message)
+      await this.#end()
+      return null
     }
   }
 

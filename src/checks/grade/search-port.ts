@@ -11,7 +11,7 @@ export interface SearchedWorld {
 
 /** Worlds for one check, one after the other. Each is gone once the next one is requested. */
 export interface Search {
-  /** null: there are no more. Rejects with a NotFound if there is nothing to look at. */
+  /** null: there are no more. Rejects with a NotFound if there is nothing to look at, or with an Unfinished. */
   next(): Promise<SearchedWorld | null>
   /** Ends the search. Its last world is gone. */
   close(): Promise<void>
@@ -19,6 +19,9 @@ export interface Search {
 
 /** The services do not get as far as the search's start. */
 export class NotFound extends Error {}
+
+/** [G87] The search has reached its limit, and has worlds left. */
+export class Unfinished extends Error {}
 
 /** Searches for what breaks, for use in checks. src/runtime/engine/searches.ts implements them. */
 export interface Searches {

@@ -1,4 +1,4 @@
-import { isFailure } from '../../contract/check-outcome.ts'
+import { isFailure, isProvedFailure } from '../../contract/check-outcome.ts'
 import { nameOfCheck } from '../../contract/check-names.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CheckResult } from '../../contract/grade.ts'
@@ -28,7 +28,7 @@ const costOf = ({ isGenerated, events = [] }: Outcome): number => (isGenerated ?
 
 /** [G71] `stepId`: the step that was checked, if not the whole lesson was. */
 export function chooseGoal(lesson: LocatedLesson | null, outcomes: readonly Outcome[], stepId?: string): Goal {
-  const failures = outcomes.filter(isFailure)
+  const failures = outcomes.filter(isProvedFailure)
   const steps = lesson ? codingSteps(lesson).filter(({ checks }) => checks?.length) : []
   const passedAtFirst = [...(lesson?.guards ?? []), ...(lesson?.milestone?.inherited ?? [])]
   const unfinished = findUnfinishedStep(steps, outcomes, passedAtFirst)
@@ -40,7 +40,9 @@ export function chooseGoal(lesson: LocatedLesson | null, outcomes: readonly Outc
   const [seed] = [...bySeed.keys()].sort((a, b) => bySeed.get(b)!.length - bySeed.get(a)!.length)
   const once = (all: Outcome[]): Outcome[] =>
     [...Map.groupBy(all, ({ id }) => id).values()].map((runs) => runs.find((one) => one.seed === seed) ?? runs[0]!)
-  const passes = outcomes.filter(({ id, outcome }) => outcome === 'passed' && !failures.some((one) => one.id === id))
+  const passes = outcomes.filter(
+    ({ id, outcome }) => outcome === 'passed' && !outcomes.some((one) => one.id === id && isFailure(one)),
+  )
   return {
     failing: once(wanted)
       .sort((a, b) => Number(a.seed !== seed) - Number(b.seed !== seed) || costOf(a) - costOf(b))
@@ -58,7 +60,7 @@ function findUnfinishedStep(
   outcomes: readonly Outcome[],
   passedAtFirst: string[],
 ): CodingStep | undefined {
-  const fails = (name: string): boolean => outcomes.some((one) => nameOfCheck(one.id) === name && isFailure(one))
+  const fails = (name: string): boolean => outcomes.some((one) => nameOfCheck(one.id) === name && isProvedFailure(one))
   const own = ({ checks }: CodingStep): string[] => checks!.filter((name) => !passedAtFirst.includes(name))
   const at = steps.findIndex((step) => own(step).some(fails))
   const later = steps

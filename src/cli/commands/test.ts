@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { isFailure } from '../../contract/check-outcome.ts'
+import { isFailure, isProvedFailure } from '../../contract/check-outcome.ts'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { failureLines } from '../../contract/failure-text.ts'
 import type { Files } from '../../contract/files.ts'
@@ -212,9 +212,12 @@ function sayVerdict({ results, points, pointsMax, error }: Verdict): void {
     printLine(`${mark(false)} the checks could not run: ${escapeControlChars(error)}`)
     return
   }
-  const [failed, skipped] = [results.filter(isFailure), results.filter(({ outcome }) => outcome === 'skipped')]
-  const counts = [failed.length > 0 && `${failed.length} failed`, skipped.length > 0 && `${skipped.length} skipped`]
-  const outcomes = counts.filter(Boolean).join(', ') || 'all passed'
+  const words = results.map((result) => (isProvedFailure(result) ? 'failed' : result.outcome))
+  const counts = ['failed', 'undecided', 'skipped'].flatMap((word) => {
+    const { length } = words.filter((one) => one === word)
+    return length > 0 ? `${length} ${word}` : []
+  })
+  const outcomes = counts.join(', ') || 'all passed'
   printLine(strong(`${plural(results.length, 'check')}, ${outcomes}: ${points} of ${pointsMax} points`))
   if (results.some(({ guard }) => guard)) printLine(dim(GUARDS_EXPLAINED))
 }

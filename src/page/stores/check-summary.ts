@@ -1,4 +1,4 @@
-import { isFailure } from '../../contract/check-outcome.ts'
+import { isFailure, isProvedFailure } from '../../contract/check-outcome.ts'
 import { nameOfCheck } from '../../contract/check-names.ts'
 import type { CheckResult, PlannedCheck } from './contract.ts'
 
@@ -53,7 +53,7 @@ export function checksUnderWay(planned: readonly PlannedCheck[], results: readon
   })
 }
 
-export const hasFailed = ({ results }: { results: readonly CheckResult[] }): boolean => results.some(isFailure)
+export const hasFailed = ({ results }: { results: readonly CheckResult[] }): boolean => results.some(isProvedFailure)
 
 /** [G48] Tells of failures while the other checks still run; '' if there are none. */
 export function describeEarlyFailures(results: readonly CheckResult[]): string {
@@ -63,11 +63,12 @@ export function describeEarlyFailures(results: readonly CheckResult[]): string {
 
 /** [G48] The failure to explain while the other checks still run. A hidden check has no explanation. */
 export const findFirstFailure = (results: readonly CheckResult[]): CheckResult | undefined =>
-  results.find((result) => !result.hidden && isFailure(result))
+  results.find((result) => !result.hidden && isProvedFailure(result))
 
 function summaryOf(results: CheckResult[]): CheckSummary {
   const shown = (results.find((r) => r.outcome === 'error') ??
     results.find((r) => r.outcome === 'failed') ??
+    results.find((r) => r.outcome === 'undecided') ??
     results[0])!
   return {
     id: shown.id,

@@ -1,5 +1,5 @@
 import { nameOfCheck } from '../../contract/check-names.ts'
-import { isFailure } from '../../contract/check-outcome.ts'
+import { isProvedFailure } from '../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../contract/failure-text.ts'
 import { getHelpLimit, HELP_STEPS, includesStep, type HelpStep } from '../../contract/help.ts'
 import type { LessonStep } from '../../contract/lesson-steps.ts'
@@ -21,7 +21,7 @@ export function findCurrentFailure(
 ): CheckResult | undefined {
   const summaries = summariseChecks(results)
   const later = (status === 'done' && !step && findStepFrontier(lesson, summaries)?.later) || []
-  const failures = summaries.filter(isFailure)
+  const failures = summaries.filter(isProvedFailure)
   const now = failures.filter((one) => !later.includes(one))
   return (failures.find(({ id }) => id === chosen) ?? now.find(({ hidden }) => !hidden) ?? now[0])?.shown
 }

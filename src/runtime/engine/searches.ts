@@ -10,7 +10,7 @@ import { toScheduleCommands, describeInjection } from '../../checks/explore/sche
 import { findFaultTargets } from '../../checks/explore/swarm.ts'
 import { FreshWorlds } from '../../checks/grade/fresh-worlds.ts'
 import { overrideMembers } from '../../checks/grade/override-members.ts'
-import { NotFound, type SearchedWorld, type Search, type Searches } from '../../checks/grade/search-port.ts'
+import { NotFound, Unfinished, type SearchedWorld, type Search, type Searches } from '../../checks/grade/search-port.ts'
 import { startAll } from '../../checks/grade/wait-until-ready.ts'
 import type { GradeWorld } from '../../checks/grade/advance-time.ts'
 import type { World } from '../../kernel/index.ts'
@@ -55,7 +55,7 @@ export const createSearches = (deps: SearchDeps): Searches => ({
       of: 1,
     }
     return pulled(async (look) => {
-      const { problem } = await explore(
+      const { problem, coverage } = await explore(
         {
           lab: run.lab,
           scenario,
@@ -70,6 +70,10 @@ export const createSearches = (deps: SearchDeps): Searches => ({
         () => deps.turn(),
       )
       if (problem !== null) throw new NotFound(problem)
+      if (coverage.left > 0)
+        throw new Unfinished(
+          `the lab has tried ${coverage.run} orders of events, which is its limit, and more are possible`,
+        )
     })
   },
 

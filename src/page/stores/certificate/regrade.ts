@@ -1,3 +1,4 @@
+import { filterUndecided } from '../../../contract/check-outcome.ts'
 import type { SittingResult } from '../../../contract/sitting.ts'
 import { MINUTE } from '../../../course/sitting/plan.ts'
 import { playSitting } from '../../../course/sitting/play.ts'
@@ -104,6 +105,7 @@ async function check({ lesson, files }: LessonExhibit, ports: ChecksPorts, onPro
   if (status === 'blocked')
     return { passed: false, points: 0, pointsMax: lesson.points, reason: 'Its files do not define a lab.', lines: [] }
   if (status !== 'done' || verdict === null) throw new Error(failure?.detail)
+  if (filterUndecided(verdict.results).length > 0) throw new Error('the lab could not decide one of its checks.')
   const lines = summariseChecks(verdict.results).map(({ title, hidden, outcome, shown }) => ({
     title: hidden ? 'A hidden check' : title,
     passed: outcome === 'passed',

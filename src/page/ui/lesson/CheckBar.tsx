@@ -1,4 +1,5 @@
 import { lazy, Suspense } from 'react'
+import { filterUndecided } from '../../../contract/check-outcome.ts'
 import {
   describeEarlyFailures,
   isOwnProject,
@@ -107,8 +108,12 @@ function Outcome() {
       </>
     )
   const failed = summariseChecks(results).filter((check) => check.outcome !== 'passed').length
+  const undecided = new Set(filterUndecided(results).map(({ id }) => id)).size
+  const tally = [failed > undecided && `${failed - undecided} failed`, undecided > 0 && `${undecided} undecided`]
+    .filter(Boolean)
+    .join(', ')
   const points = verdict === null || !isGraded ? '' : `, ${verdict.points} of ${verdict.pointsMax} points`
-  if (isStale) return `Edited since the last check (${failed === 0 ? 'all passed' : `${failed} failed`}).`
+  if (isStale) return `Edited since the last check (${failed === 0 ? 'all passed' : tally}).`
   if (failed === 0)
     return (
       <>
@@ -117,7 +122,8 @@ function Outcome() {
     )
   return (
     <>
-      <Mark meaning="failed" /> {failed} failed{points}.
+      <Mark meaning="failed" /> {tally}
+      {points}.
     </>
   )
 }

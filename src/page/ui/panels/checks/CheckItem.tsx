@@ -1,6 +1,6 @@
 import { MessageCircleQuestion } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { isFailure } from '../../../../contract/check-outcome.ts'
+import { isFailure, isProvedFailure } from '../../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import {
@@ -27,9 +27,12 @@ import { DebugFailure, ShowMoment } from './ShowMoment.tsx'
 const WORDS: Record<CheckResult['outcome'], string> = {
   passed: 'passed',
   failed: 'failed',
+  undecided: 'undecided',
   error: 'broke',
   skipped: 'skipped',
 }
+
+const MEANINGS = { passed: 'healthy', failed: 'failed', undecided: 'degraded', error: 'failed' } as const
 
 /** One check. A hidden one shows only whether it passed. A failed one shows why, and links to the moment. */
 export function CheckItem({ summary }: { summary: CheckSummary }) {
@@ -128,7 +131,7 @@ function Line(line: LineProps) {
       {outcome === null || outcome === 'skipped' ? (
         <span className={styles.dash}>{'\u2013'}</span>
       ) : (
-        <Mark meaning={isFailure({ outcome }) ? 'failed' : 'healthy'} size={10} />
+        <Mark meaning={MEANINGS[outcome]} size={10} />
       )}
       <h3>
         <InlineCode text={title} />
@@ -141,12 +144,13 @@ function Line(line: LineProps) {
 
 function Why({ summary }: { summary: CheckSummary }) {
   const { shown, results } = summary
+  if (shown.outcome === 'undecided') return <WhyUndecided summary={summary} />
   const actions = (
     <Actions summary={summary}>
       {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
     </Actions>
   )
-  const failed = results.filter(isFailure).map((result) => result.seed)
+  const failed = results.filter(isProvedFailure).map((result) => result.seed)
   return (
     <div className={styles.why}>
       {!summary.hidden || shown.notStarted ? <Reason result={shown}>{actions}</Reason> : actions}
@@ -167,6 +171,18 @@ function Why({ summary }: { summary: CheckSummary }) {
           </pre>
         </details>
       )}
+    </div>
+  )
+}
+
+/** [G87] */
+function WhyUndecided({ summary: { shown, hidden } }: { summary: CheckSummary }) {
+  return (
+    <div className={styles.why}>
+      <p>{hidden ? 'The lab could not decide this check.' : shown.message}</p>
+      <p className={styles.seeds}>
+        Only a pass earns points. Fix any other failures first, because the same mistake may be behind this.
+      </p>
     </div>
   )
 }

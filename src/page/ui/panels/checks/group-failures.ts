@@ -1,4 +1,4 @@
-import { isFailure } from '../../../../contract/check-outcome.ts'
+import { isProvedFailure } from '../../../../contract/check-outcome.ts'
 import type { CheckSummary } from '../../../stores/index.ts'
 
 /**
@@ -14,6 +14,6 @@ function reasonOf({ id, hidden, shown }: CheckSummary, mistakes: ReadonlySet<str
   if (shown.notStarted) return `service ${shown.notStarted.service}`
   const mistake = shown.cause?.mistake
   if (mistake !== undefined && mistakes.has(mistake)) return `mistake ${mistake}`
-  const isExplained = isFailure(shown) && !hidden && shown.message !== ''
+  const isExplained = isProvedFailure(shown) && !hidden && shown.message !== ''
   return isExplained ? `${shown.message}\n${shown.hint}` : `check ${id}`
 }
