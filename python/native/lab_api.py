@@ -204,7 +204,7 @@ class LabApi:
     def long_body(self, **_asked: object) -> None:
         raise OnlySimulated("a search for leaks in a response of more than 16 KiB: the tap keeps only its beginning")
 
-    def _seen(self, kind: str | None, process: str | None) -> list[dict[str, Any]]:
+    def _seen(self, kind: str | None, process: str | None) -> Any:
         if kind == "bus.produce" and process in self.brokers:
             return self.brokers.ask(process, "messages")
         if kind not in HTTP_EVENTS:

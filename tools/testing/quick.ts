@@ -23,7 +23,8 @@ const SLOW: Record<string, string> = {
   checks: `defence/defence defence/disguise explore/discover explore/explore explore/planted-races
     explore/point-of-no-return explore/swarm grade/bill grade/brokers grade/causes grade/cluster grade/draw
     grade/experiment grade/failures grade/faults grade/invariants grade/learner-tests grade/logic-causes
-    grade/machine-failure grade/promises grade/races grade/results grade/start-up-crash grade/variations
+    grade/machine-failure grade/promises grade/races grade/results grade/start-up-crash grade/undecided
+    grade/variations
     locate/locate rules/rules`,
   contract: 'files link',
   course: `certify/self-study lesson/content lesson/course lesson/load lesson/untrusted review/content

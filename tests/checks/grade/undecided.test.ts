@@ -74,7 +74,7 @@ describe('assert_consistent', () => {
   it('[G86] agrees with a search of every order on random histories', async () => {
     const file = new URL('consistency/test_brute_force.py', import.meta.url)
     const { error, results } = await grade(RIGHT, { 'checks/test_brute_force.py': fs.readFileSync(file, 'utf8') })
-    expect([error, results.length]).toEqual(['', 30])
+    expect([error, results.length]).toEqual(['', 34])
     expect(results.filter(({ outcome }) => outcome !== 'passed').map(({ message }) => message)).toEqual([])
   })
 

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react'
-import { hasFailed, useChecks, useLessonStores, useUi } from '../../stores/index.ts'
+import { hasFailed, useChecks, useLessonStores, useUi, useWorkspace } from '../../stores/index.ts'
 import type { EditorHandle } from '../editor/editor.ts'
 import { CodeEditor } from '../editor/CodeEditor.tsx'
 import { SidebarButtons, WithSidebar } from './files/Sidebar.tsx'
@@ -16,12 +16,16 @@ import styles from './Pane.module.css'
 import { useParts } from './parts.ts'
 
 const FileBeside = lazy(() => import('./FileBeside.tsx'))
+const NotCounted = lazy(() => import('./NotCounted.tsx'))
 
 /** `withFailure`: the Checks panel is out of view, so the last failure is shown here. */
 export function EditorPane({ withNotices = true, withFailure = true }) {
   const { Comparison, Debugger, FailureBar, Notices, RuntimeButton } = useParts()
   const isDebugging = useUi((ui) => ui.debugging !== null)
-  const { sitting } = useLessonStores()
+  const { sitting, lesson } = useLessonStores()
+  const isBesideTask = useWorkspace(
+    ({ active }) => Object.keys(lesson.solution).length > 0 && !(active in lesson.solution),
+  )
   const isPhone = useIsPhone()
   const beside = useUi((ui) => ui.beside)
   const [editor, setEditor] = useState<EditorHandle | null>(null)
@@ -58,6 +62,7 @@ export function EditorPane({ withNotices = true, withFailure = true }) {
         </div>
         {withNotices && <Notices />}
         <WithSidebar>
+          <Suspense>{isBesideTask && <NotCounted />}</Suspense>
           <div className={styles.fill}>
             <Split
               orientation="vertical"

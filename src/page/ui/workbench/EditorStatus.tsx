@@ -1,4 +1,3 @@
-import { lazy, Suspense } from 'react'
 import { plural } from '../../../lib/plural.ts'
 import { isStarting, useLessonStores, useRun, useWorkspace, type RunState, type SaveState } from '../../stores/index.ts'
 import { NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
@@ -10,14 +9,9 @@ import { HeldBack } from './HeldBack.tsx'
 import { UNDER_CODE, useStatusMessage } from './status-line.ts'
 import styles from './EditorStatus.module.css'
 
-const NotCounted = lazy(() => import('./NotCounted.tsx'))
-
 /** A quiet line under the code: problems, what the lab is doing, and where the edits are. */
 export function EditorStatus() {
-  const { folder, autosave, lesson } = useLessonStores()
-  const isBesideTask = useWorkspace(
-    ({ active }) => Object.keys(lesson.solution).length > 0 && !(active in lesson.solution),
-  )
+  const { folder, autosave } = useLessonStores()
   const save = useWorkspace((workspace) => workspace.save)
   const hold = useWorkspace((workspace) => workspace.hold)
   const run = useRun((state) => runWords(state))
@@ -26,7 +20,6 @@ export function EditorStatus() {
     <footer className={styles.status} {...{ [UNDER_CODE]: '' }}>
       <Problems />
       <HeldBack />
-      <Suspense>{isBesideTask && <NotCounted />}</Suspense>
       <span className={styles.run} role="status" title={run || said} aria-live={run === '' ? 'polite' : 'off'}>
         {run || said}
       </span>

@@ -5,7 +5,7 @@ import { createCountsTest } from '../../../contract/learner-files.ts'
 import { useLesson, useWorkspace } from '../../stores/index.ts'
 import styles from './NotCounted.module.css'
 
-/** [G82] Marks the file in front if the checks will not use the learner's version of it. */
+/** [G82] Says above the code if the checks will not use the learner's version of the file in front. */
 export default function NotCounted() {
   const lesson = useLesson()
   const files = useWorkspace((workspace) => workspace.files)
@@ -13,13 +13,13 @@ export default function NotCounted() {
   const counts = useMemo(() => createCountsTest(lesson, files), [lesson, files])
   if (!Object.hasOwn(files, path) || counts(path)) return null
   return (
-    <span
-      className={styles.label}
+    <p
+      className={styles.bar}
       data-edited={!isSameContent(files[path], lesson.start[path])}
       title="You can try things out here. The checks use the lesson’s own version of this file."
     >
       <Lock aria-hidden="true" />
       Locked: edits here do not count
-    </span>
+    </p>
   )
 }

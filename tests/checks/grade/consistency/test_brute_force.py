@@ -139,3 +139,15 @@ def test_agrees(batch):
         ask("alive")
         history = draw_history(seed)
         assert is_accepted(history) == has_order(new_state(), history), f"the answers differ for seed {seed}"
+
+
+@pytest.mark.parametrize("seed", [530, 706, 2960])
+def test_takes_back_assumptions(seed):
+    """The first pass over these histories finds no order, because it has not yet seen all that the requests can do."""
+    assert is_accepted(draw_history(seed))
+
+
+def test_follows_one_list_in_two_places():
+    steps = [("box", "a", 0, 0, 1), ("share", "a", 1, 2, 3), ("box", "a", 1, 4, 5), ("box", "b", 2, 4, 6)]
+    history = [Request(*step, seq=place) for place, step in enumerate(steps)]
+    assert is_accepted([*history, Request("show box", "a", 0, 7, 8, seq=9, answer=[0, 2, 1])])

@@ -122,7 +122,7 @@ function Marks({ isEdited, isLocked, count }: { isEdited: boolean; isLocked: boo
         </span>
       )}
       {isLocked && (
-        <span className={`${styles.edited} ${styles.locked}`} title="Edits here do not count">
+        <span className={`${styles.edited} ${styles.locked}`} title="Locked: edits here do not count">
           <Lock />
         </span>
       )}
