@@ -7,7 +7,10 @@ test.describe.configure({ timeout: 240_000 })
 
 async function showOnPhone(page: Page, sheet: string): Promise<void> {
   await page.setViewportSize(PHONE)
-  await page.getByRole('button', { name: sheet, exact: true }).click()
+  await page
+    .getByRole('button', { name: new RegExp(`^${sheet}`) })
+    .last()
+    .click()
 }
 
 test('[G82] a locked file says so above its code, before anything is typed', async ({ page }) => {
