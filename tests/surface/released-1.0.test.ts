@@ -29,7 +29,15 @@ describe('a school from the backup of release 1.0.0', () => {
   const test = useReleasedSchool('1.0/course.json', restoring('1.0/school/school.backup'), stopped)
 
   it('has the lesson that was published from the page, its editions, and the graded submission', async () => {
-    expect(test.change).toMatchObject({ lessons: [], grades: [] })
+    const wholeService = ['Its grading has changed.', 'Learners’ edits now count in orders/Dockerfile.']
+    expect(test.change).toMatchObject({
+      lessons: [
+        { id: '01-rest-apis/01-first-endpoint', sentences: wholeService },
+        { id: '02-hello/01-hello', sentences: wholeService },
+        { id: '09-exam/01-words', sentences: [expect.stringContaining('it has one attempt')] },
+      ],
+      grades: [],
+    })
     expect(test.report).toBe('')
     // That address gave the preview of an edition, which is now that of choosing it.
     for (const { who, address, body } of responses.filter((one) => !one.address.endsWith('/change')))
