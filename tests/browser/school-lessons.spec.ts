@@ -69,7 +69,7 @@ test('[SC100] [SC103] an instructor publishes, corrects, moves and withdraws a l
   const text = (helloFolder().files['lesson.md'] as string).replace('What is missing', 'The gap')
   await upload(helloFolder({ 'lesson.md': text }), 1, 'Hello')
   await expect(dialog).toContainText('The school has proved the lesson.', PROOF)
-  await expect(dialog.getByRole('list', { name: 'Grades that will change' })).toContainText('from 5 of 5 to 2 of 2')
+  await expect(dialog.getByRole('group', { name: 'What would change' })).toContainText(/Hello5 of 5.*2 of 2/)
   await review(owner, 'lesson-change')
   await button(dialog, 'Publish to the class').click()
   await button(dialog, 'Start a regrade').click()
@@ -85,7 +85,7 @@ test('[SC100] [SC103] an instructor publishes, corrects, moves and withdraws a l
 
   await button(owner, 'Editions of Hello').click()
   await button(dialog, 'Preview edition 1').click()
-  await expect(dialog).toContainText('from 2 of 2 to 5 of 5')
+  await expect(dialog.getByRole('group', { name: 'What would change' })).toContainText(/Hello2 of 2.*5 of 5/)
   await review(owner, 'lesson-editions')
   await button(dialog, 'Use edition 1').click()
   await expect(dialog).toContainText('The class has edition 1 again.')

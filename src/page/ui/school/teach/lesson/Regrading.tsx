@@ -113,12 +113,9 @@ function Application({ path, id, onApply }: { path: string; id: string; onApply(
   const overtaken = plain.effect?.overtaken ?? []
   const removesPointsOf = overtaken.map(({ learner }) => learner.id).filter((user) => !keeping.includes(user))
   const withRemovals = usePreview(path, removesPointsOf.length > 0 ? { id, removesPointsOf } : null, 'POST')
-  const apply = async ({ reason }: Record<string, string>) => {
-    if (plain.effect === undefined && plain.problem === '') throw new Error('Wait to see what the regrade changes.')
-    await onApply({ id, removesPointsOf, reason })
-  }
+  if (plain.effect === undefined) return <ShownEffect {...plain} />
   return (
-    <Form button="Apply the regrade" isPrimary onSubmit={apply}>
+    <Form button="Apply the regrade" isPrimary onSubmit={({ reason }) => onApply({ id, removesPointsOf, reason })}>
       <ShownEffect {...(removesPointsOf.length > 0 ? withRemovals : plain)} />
       {overtaken.length > 0 && (
         <fieldset className={common.fieldset}>
