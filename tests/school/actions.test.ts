@@ -3,7 +3,7 @@ import { sql } from 'kysely'
 import { describe, expect, it } from 'vitest'
 import type { Effect, ExceptionEffect } from '../../src/contract/school-actions.ts'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
-import type { Upload } from '../../src/contract/school-lessons.ts'
+import type { ClassLessons, Upload } from '../../src/contract/school-lessons.ts'
 import type { Regrade } from '../../src/contract/school-teach.ts'
 import { action } from '../../src/school/actions/action.ts'
 import { attachTriggers } from '../../src/school/actions/triggers.ts'
@@ -131,6 +131,14 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
       'a name': ['', ({ one }) => ['PUT', `/members/${one.id}`, { name: 'Uno', entry: null }]],
       'a second roster': ['', after(roster('One,s1\nThree,s3'), roster('One,s1\nFour,s4'))],
       'a regrade': ['One Two', regrade],
+      'a lesson’s place': [
+        '',
+        async (made) => {
+          await made.act(await publication(made))
+          const { parts } = await made.act<ClassLessons>(['GET', '/lessons'])
+          return ['PUT', `/lessons/${HELLO}/place`, { part: parts[0]!.id, after: null }]
+        },
+      ],
       'a withdrawal': ['One Two', () => WITHDRAWAL],
       'a restored lesson': ['One Two', after(WITHDRAWAL, ['DELETE', `/lessons/${LESSON}/withdrawal`])],
       settings: ['', () => ['PUT', '', { name: 'Renamed', isOpen: true }]],
@@ -251,6 +259,21 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
       const reopened = await sat.reopen(5)
       await sat.goOn()
       await expect(undo(reopened)).rejects.toThrow(/^409.*has changed again since/)
+    })
+
+    it('[SC148] takes back neither an attempt that has been used, nor the time of a running sitting', async () => {
+      const sat = await candidate(test)
+      const undo = (effect: unknown) =>
+        test.json<Effect>(sat.instructor, 'POST', `${sat.path}/actions/${(effect as Effect).action}/undo`)
+      expect((await undo(await sat.decide(sat.who, { extraMinutes: 5 }))).notes).toEqual([
+        expect.stringContaining('keeps the extra time'),
+      ])
+      await sat.tell(1, { isHandedIn: true })
+      await undo(await sat.decide(sat.who, { extraAttempts: 1 }))
+      const granted = await sat.decide(sat.who, { extraAttempts: 1 })
+      test.time++
+      expect((await sat.begin()).status).toBe(200)
+      await expect(undo(granted)).rejects.toThrow(/^409.*has since used an attempt/)
     })
 
     it('[SC148] does not delete a row to which something later refers', async () => {

@@ -5,6 +5,8 @@ import type { Db } from '../database/tables.ts'
 /** A table whose changes an action records. `columns` are those that an undo restores. */
 export interface RecordedTable extends Table {
   key: string[]
+  /** Other columns than its key have to be unique too. */
+  hasOtherKey: boolean
   /** `isOptional`: the column becomes null when the row to which it refers is deleted. */
   references: { column: string; parent: string; isOptional: boolean }[]
   /** An undo leaves the rows that the action has added, and does not bring back those that it has deleted. */
@@ -31,6 +33,8 @@ export async function listRecordedTables(db: Db): Promise<RecordedTable[]> {
       left join pg_class parent on parent.oid = confrelid
     where contype in ('p', 'f') and connamespace = current_schema()::regnamespace
     order by attnum`.execute(db)
+  const others = await sql<{ name: string }>`select relname::text as name from pg_index join pg_class on oid = indrelid
+    where indisunique and not indisprimary and relnamespace = current_schema()::regnamespace`.execute(db)
   return (await listSchoolTables(db))
     .filter(({ name }) => !NOT_RECORDED.includes(name))
     .map(({ name, columns: all }) => {
@@ -40,6 +44,7 @@ export async function listRecordedTables(db: Db): Promise<RecordedTable[]> {
         name,
         columns,
         key: key.length > 0 ? key : columns.map((column) => column.name),
+        hasOtherKey: others.rows.some((one) => one.name === name),
         references: own.flatMap(({ column, parent, isOptional }) => (parent ? { column, parent, isOptional } : [])),
         hasOnlyUpdates: ONLY_UPDATES.includes(name),
       }

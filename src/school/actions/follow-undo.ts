@@ -28,6 +28,8 @@ async function discardLeftovers(db: Db, classId: string, users: readonly string[
 
 /** `users`: everybody whose facts may have changed. */
 async function queueAffectedScores(school: School, db: Db, classId: string, subjects: Subjects, users: string[]) {
+  const columns = db.selectFrom('lti_columns').select('id').where('class_id', '=', classId)
+  if (!(await columns.limit(1).executeTakeFirst())) return
   const lessons = new Set(subjects.map(({ lesson }) => lesson))
   const isOfClass = users.length === 0 || subjects.some(({ user_id }) => user_id === null)
   if (isOfClass) for (const lesson of lessons) await queueScores(school, db, { classId, lesson: lesson ?? TOTAL })

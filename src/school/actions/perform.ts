@@ -123,7 +123,10 @@ export async function perform<Own extends OfStaff>(
   if (users && [...school.syllabus.values()].some(({ named }) => named.length > 0)) return forEverybody()
   for (const id of users ? [] : classIds) await warmFacts(school.db, id)
   try {
-    const effect = await school.db.transaction().execute((db) => attempt(call, db, steps, plan))
+    const [effect, db] = await school.db
+      .transaction()
+      .execute(async (trx) => [await attempt(call, trx, steps, plan), trx] as const)
+    for (const id of users ? [] : classIds) cachedFacts.takeBack(school.db, db, id)
     for (const class_id of classIds) await grantExtraTime(school, { class_id })
     return effect
   } catch (error) {

@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util'
 import { sql, type RawBuilder } from 'kysely'
+import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 import type { Db } from '../database/tables.ts'
 import { hasColumn, listRecordedTables, type RecordedTable } from './catalogue.ts'
 
@@ -8,6 +10,8 @@ export interface RowChange {
   table: RecordedTable
   kind: 'insert' | 'update' | 'delete'
   columns: string[]
+  /** Equal for two updates of the same row. */
+  subject: string
 }
 
 /** In these tables, only the latest row about a lesson, or about a learner in it, counts. */
@@ -19,10 +23,14 @@ const SEEN = 'seen_grades'
 /** Returns an action's changes in the order in which they are taken back. */
 async function listChanges(db: Db, action: string): Promise<RowChange[]> {
   const tables = await listRecordedTables(db)
-  const { rows } = await sql<Omit<RowChange, 'table'> & { name: string }>`
-    select id, table_name as name, to_json(array(select jsonb_object_keys(coalesce(after, before)))) as columns,
-      case when before is null then 'insert' when after is null then 'delete' else 'update' end as kind
-    from action_rows where action_id = ${action} order by id desc`.execute(db)
+  const keys = JSON.stringify(Object.fromEntries(tables.map(({ name, key }) => [name, key])))
+  const changes = sql<Omit<RowChange, 'table'> & { name: string }>`(
+    select id, table_name as name, array(select jsonb_object_keys(coalesce(after, before))) as columns,
+      case when before is null then 'insert' when after is null then 'delete' else 'update' end as kind,
+      array(select after ->> key from jsonb_array_elements_text(${keys}::text::jsonb -> table_name) key
+        where key <> 'class_id')::text || coalesce(lesson, '') as subject
+    from action_rows where action_id = ${action} order by id desc)`
+  const rows = await fetchRowsAsJson(db, changes)
   const runs: RowChange[][] = []
   for (const { name, ...row } of rows) {
     if (runs.at(-1)?.[0]!.kind !== row.kind) runs.push([])
@@ -31,6 +39,22 @@ async function listChanges(db: Db, action: string): Promise<RowChange[]> {
   // A cascade records a row before those that refer to it, and yet that row has to come back first.
   const parentsFirst = (a: RowChange, b: RowChange) => tables.indexOf(a.table) - tables.indexOf(b.table)
   return runs.flatMap((run) => (run[0]!.kind === 'delete' ? run.toSorted(parentsFirst) : run))
+}
+
+/** A regrade changes thousands of rows. Like updates of different rows share a statement, where their order cannot matter. */
+function toBatches(changes: readonly RowChange[]): RowChange[][] {
+  const [batches, subjects] = [[] as RowChange[][], new Set<string>()]
+  for (const change of changes) {
+    const [{ table, kind, columns, subject }, first] = [change, batches.at(-1)?.[0]]
+    const isLike = first?.table === table && first.kind === kind && isDeepStrictEqual(first.columns, columns)
+    if (!isLike || kind !== 'update' || table.hasOtherKey || subjects.has(subject)) {
+      batches.push([])
+      subjects.clear()
+    }
+    batches.at(-1)!.push(change)
+    subjects.add(subject)
+  }
+  return batches
 }
 
 /** A column's recorded value, as it would be today: a lesson may have been renamed, and an author erased. */
@@ -64,17 +88,21 @@ function isLatest({ table, kind }: RowChange) {
     where later.id > ${valueOf('id')} and ${allOf(subject.map((one) => sql`${sql.id('later', one)} = ${valueOf(one)}`))})`
 }
 
-function reversalOf(change: RowChange) {
-  const { id, table, kind, columns } = change
-  const [name, source] = [sql.id(table.name), sql`action_rows change where change.id = ${id} and ${isLatest(change)}`]
+/** The statement returns the ids of the changes that it has taken back. */
+function reversalOf(batch: readonly RowChange[]): RawBuilder<{ id: number }> {
+  const [change, ids] = [batch[0]!, batch.map(({ id }) => id)]
+  const { table, kind, columns } = change
+  const name = sql.id(table.name)
+  const source = sql`action_rows change where change.id = any(${ids}::integer[]) and ${isLatest(change)}`
   const earlier = (column: string) => recorded(table, 'before', column)
-  if (kind === 'insert') return sql`delete from ${name} own using ${source} and ${isUnchanged(change)}`
+  if (kind === 'insert')
+    return sql`delete from ${name} own using ${source} and ${isUnchanged(change)} returning change.id`
   if (kind === 'delete')
     return sql`insert into ${name} (${sql.join(columns.map((column) => sql.id(column)))}) overriding system value
-      select ${sql.join(columns.map(earlier))} from ${source} on conflict do nothing`
+      select ${sql.join(columns.map(earlier))} from ${source} on conflict do nothing returning ${change.id}::integer as id`
   // PostgreSQL refuses to set a column that numbers its rows, even to the same value.
   const changed = columns.filter((column) => column !== 'id').map((one) => sql`${sql.id(one)} = ${earlier(one)}`)
-  return sql`update ${name} own set ${sql.join(changed)} from ${source} and ${isUnchanged(change)}`
+  return sql`update ${name} own set ${sql.join(changed)} from ${source} and ${isUnchanged(change)} returning change.id`
 }
 
 /**
@@ -83,10 +111,11 @@ function reversalOf(change: RowChange) {
  */
 export async function replayBackwards(db: Db, action: string, undo: string): Promise<RowChange | undefined> {
   const [changes, reversed] = [await listChanges(db, action), [] as RowChange[]]
-  for (const change of changes) {
-    const { rows } = await sql`${reversalOf(change)} returning 1`.execute(db)
-    if (rows.length === 1) reversed.push(change)
-    else if (change.table.name !== SEEN) return change
+  for (const batch of toBatches(changes)) {
+    const done = new Set((await reversalOf(batch).execute(db)).rows.map(({ id }) => id))
+    for (const change of batch)
+      if (done.has(change.id)) reversed.push(change)
+      else if (change.table.name !== SEEN) return change
   }
   // Any further change comes from a cascade, which has reached rows that were added since.
   const all = db.selectFrom('action_rows').select(sql<number>`count(*)::integer`.as('count'))

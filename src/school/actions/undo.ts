@@ -4,16 +4,18 @@ import type { Effect } from '../../contract/school-actions.ts'
 import { isDefenceId } from '../../contract/school-defences.ts'
 import type { Db } from '../database/tables.ts'
 import { refreshDraws } from '../defences/refresh-draws.ts'
+import { hasSurplusTime } from '../exams/extra-time.ts'
 import { recordEvents } from '../grades/events.ts'
 import { ARCHIVED, authoriseCaller } from '../http/authorisation.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, notFound, requireUuid, route, type Call } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { refuseIfActiveSince } from './arrivals.ts'
+import { refuseIfAttemptsUsed } from './attempts.ts'
 import { describeChain, hasRightToUndo, isFromBeforeUpgrade, loadChains, type ActionRow } from './chain.ts'
 import { followUndo } from './follow-undo.ts'
 import { refuseForbiddenResult } from './guards.ts'
-import { perform } from './perform.ts'
+import { perform, type Outcome } from './perform.ts'
 import { replayBackwards, type RowChange } from './replay.ts'
 import { findConcerned } from './scope.ts'
 
@@ -101,6 +103,13 @@ async function undo(call: UndoCall, db: Db, last: ActionRow, id: string): Promis
   await recordUndo(call, db, last)
 }
 
+const KEEPS_TIME = 'A sitting that is running keeps the extra time that it has been given.'
+
+async function concludeUndo({ school }: UndoCall, db: Db, last: ActionRow, outcome: Outcome) {
+  await refuseIfAttemptsUsed(db, last.class_id, last.at, outcome)
+  return { notes: (await hasSurplusTime(db, last.class_id, school.now())) ? [KEEPS_TIME] : [] }
+}
+
 /** Undoing a class's worth of changes is quicker with the facts that the cache has of the whole class. */
 const FEW = 50
 
@@ -120,8 +129,15 @@ export const UNDO_ROUTE = route({
     const last = await findUndoable(call)
     const concerned = await findConcerned(school.db, last.id)
     const scope = { classIds: classesOf(last), users: concerned && concerned.length <= FEW ? concerned : undefined }
-    const act = (own: UndoCall, db: Db, id: string) => undo(own, db, last, id)
-    const effect = await perform<UndoCall>(call, { what: last.what, act }, { ...body, scope, follows: last })
+    const effect = await perform<UndoCall>(
+      call,
+      {
+        what: last.what,
+        act: (own, db, id) => undo(own, db, last, id),
+        conclude: (own, db, outcome) => concludeUndo(own, db, last, outcome),
+      },
+      { scope, isPreview: body.isPreview, follows: last },
+    )
     for (const classId of effect.action === null ? [] : scope.classIds) {
       const own = await schoolOfClass(school, classId)
       for (const lesson of own.syllabus.keys()) if (isDefenceId(lesson)) await refreshDraws(own, classId, lesson)

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import { MINUTE } from '../../course/sitting/plan.ts'
+import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import type { Sitting } from './tables.ts'
 
@@ -41,4 +42,11 @@ export async function grantExtraTime(
     .where((where) => where.and(whose))
     .where(isOwed)
     .execute()
+}
+
+/** Whether a running exam or defence has more extra time than the rules and decisions now give it. */
+export async function hasSurplusTime(db: Db, classId: string, now: number): Promise<boolean> {
+  const surplusIn = (table: string) => sql`select 1 from ${sql.id(table)} sitting
+    where class_id = ${classId} and submission_id is null and ended_at is null and ends_at > ${new Date(now)} and ${MORE} < 0`
+  return (await sql`${surplusIn('sittings')} union ${surplusIn('defence_sittings')}`.execute(db)).rows.length > 0
 }

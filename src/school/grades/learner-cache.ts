@@ -76,6 +76,12 @@ export class LearnerCache<T> {
     classes.set(classId, { known: new Map(this.#classesOf(db).get(classId)?.known), reading: undefined })
   }
 
+  /** Takes over what a transaction has read, once that has been committed. */
+  takeBack(db: Db, transaction: Db, classId: string): void {
+    const [own, read] = [db, transaction].map((one) => this.#classesOf(one).get(classId)?.known)
+    for (const [user, entry] of read ?? []) own?.set(user, entry)
+  }
+
   #classesOf(db: Db): Map<string, CachedClass<T>> {
     return this.#schools.get(db) ?? this.#schools.set(db, new Map()).get(db)!
   }
