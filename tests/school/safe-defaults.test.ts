@@ -126,6 +126,7 @@ describe('[SC175] in a school of release 1.1', () => {
       { attempts: null },
     ])
     expect(await unset.standing(who, EXAM)).toMatchObject({ points: 13, attemptsAllowed: 3, comment: 'Kept.' })
+    test.time += 1000
     await running.tell(1, { isHandedIn: true })
     expect((await running.begin()).status).toBe(409)
     expect(await unset.standing(who, EXAM)).toMatchObject({ points: 13, isPassed: true })
