@@ -1,5 +1,5 @@
 import { CLUSTER_FILE, findClusterFile } from './cluster-files.ts'
-import { isSameContent, type Files } from './files.ts'
+import { getFileText, isSameContent, type Files } from './files.ts'
 import { isLabFile, type Lab } from './lab.ts'
 import type { Lesson } from './lesson.ts'
 import { hasLockedDockerfile, isLocked } from './locked-files.ts'
@@ -35,6 +35,20 @@ export function isReserved({ start, solution }: Task, path: string): boolean {
   return !Object.keys({ ...start, ...solution }).some((given) => given.startsWith(folder))
 }
 
+const listInstalls = (dockerfile = ''): string[] =>
+  dockerfile
+    .replaceAll(/\\\r?\n/g, ' ')
+    .split('\n')
+    .filter((line) => /^\s*RUN\b.*\b(pip3?|uv|poetry|pipenv|pdm)\b/i.test(line))
+    .map((line) => line.trim().replaceAll(/\s+/g, ' '))
+
+/** [G80] A grader installs only the lesson's packages, so Check must not use a Dockerfile that asks for others. */
+function installsMore(path: string, files: Readonly<Files>, start: Files): boolean {
+  if (!path.endsWith('Dockerfile')) return false
+  const given = listInstalls(getFileText(start, path))
+  return listInstalls(getFileText(files, path)).some((line) => !given.includes(line))
+}
+
 /**
  * [G1] [G80] Says whether the learner's version of a file is graded. It is for the files that the solution changes, the
  * lesson's `editable` ones, and files that the learner added beside them. Everything else, such as a locked file,
@@ -49,7 +63,7 @@ export function createCountsTest(lesson: Task, files: Readonly<Files>): (path: s
   return (path) => {
     if (own.length === 0 || Object.hasOwn(solution, path)) return true
     // An upload may have only the files that its learner has changed.
-    if (editable.includes(path)) return Object.hasOwn(files, path)
+    if (editable.includes(path)) return Object.hasOwn(files, path) && !installsMore(path, files, start)
     if (Object.hasOwn(start, path) || isLocked(lesson, path)) return false
     if (definesLab(path, files[path]) || isReserved(lesson, path)) return false
     const folder = folderOf(path)

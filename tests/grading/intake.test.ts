@@ -12,7 +12,7 @@ import { loadLesson, loadLessons } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { classOf, HELLO } from './made-up.ts'
-import { mainOf, projectOf } from './platforms/course.ts'
+import { COURSE, mainOf, projectOf } from './platforms/course.ts'
 import { REPOSITORIES, under, UPLOADS } from './platforms/forms.ts'
 
 const [MAIN, GOODBYE] = [mainOf('01-hello', 'right'), mainOf('02-goodbye', 'right')]
@@ -85,6 +85,19 @@ describe('[GR2] a submission', () => {
     expect(rejectedIn(read)).toEqual([
       expect.stringContaining("class/b/clock.zip: the lesson's other files are in greeter.zip"),
     ])
+  })
+
+  it('may leave the solution’s file untouched, and do the work in others of its service', async () => {
+    const { attempts } = await classOf(
+      {
+        [`${HELLO}/start/greeter/routes.py`]: '',
+        'class/one/greeter/main.py': COURSE[`${HELLO}/start/greeter/main.py`]!,
+        'class/one/greeter/routes.py': 'import hello\n',
+        'class/one/greeter/hello.py': MAIN,
+      },
+      { lesson: HELLO },
+    )
+    expect(attempts).toMatchObject([{ files: { 'greeter/hello.py': MAIN }, notes: [], discarded: [] }])
   })
 
   it('says which file was graded as which, and which changes did not count', async () => {

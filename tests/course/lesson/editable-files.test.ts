@@ -112,3 +112,12 @@ it('[G81] earlier work keeps the files that counted in its edition, whatever is 
   expect(gradedFiles(applyEdition(before, editionOf(today)), files).putBack).toEqual(['greeter/given/more.py'])
   expect(listEditionsOf1_1(today).map((one) => gradedFiles(one, files).putBack)).toEqual([[], ['greeter/client.py']])
 })
+
+it.each([
+  ['ENV LIMIT=3\r\nRUN pip install \\\r\n  .', []],
+  ['RUN pip install . tenacity', ['greeter/Dockerfile']],
+])('[G80] a Dockerfile with %j counts only if it installs what the lesson does', async (lines, putBack) => {
+  const dockerfile = (more: string) => `FROM python:3.14\nCOPY . .\n${more}\n`
+  const { lesson: open } = await read('', lesson({ 'start/greeter/Dockerfile': dockerfile('RUN pip install .') }))
+  expect(gradedFiles(open, { ...open.start, 'greeter/Dockerfile': dockerfile(lines) }).putBack).toEqual(putBack)
+})
