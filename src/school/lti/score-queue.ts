@@ -13,6 +13,8 @@ interface Scores {
 
 /** [SC45] Has these grades sent to the class's platform, if it has one. `db` is a transaction. */
 export async function queueScores(school: School, db: Db, { classId, lesson, user }: Scores): Promise<void> {
+  // Most classes have no platform, and merely planning the statement below takes milliseconds.
+  if (!(await db.selectFrom('lti_columns').select('id').where('class_id', '=', classId).executeTakeFirst())) return
   // grading.yaml can give points to somebody who has handed in nothing.
   const naming = [...school.syllabus.values()].filter(({ named }) => named.length > 0).map(({ id }) => id)
   const isOwn = sql`(one.class_id, one.user_id, one.lesson) = (col.class_id, members.user_id, col.lesson)`
