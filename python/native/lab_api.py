@@ -66,6 +66,10 @@ class LabApi:
     def close(self) -> None:
         self.network.clear_all()
 
+    def undecided(self, reason: str) -> None:
+        """pytest has no such outcome, and the check must not pass."""
+        raise AssertionError(f"undecided: {reason}")
+
     def sleep(self, seconds: float) -> None:
         _in_time(seconds, f"lab.sleep({seconds:g})")
         time.sleep(seconds)
