@@ -23,7 +23,7 @@ export class Machines {
     await this.stop()
     const apart = this.#url === '' ? 0 : workers
     this.#commands = [
-      `serve . --data data --port 0 --metrics-port 0 --jobs ${workers - apart}`,
+      `serve . --data data --port 0 --metrics-port 0 --yes --jobs ${workers - apart}`,
       ...Array.from({ length: apart }, () => 'worker . --jobs 1'),
     ]
     await Promise.all(this.#commands.map((_, i) => this.#launch(i)))
