@@ -34,7 +34,7 @@ test('[SC110] [SC111] [SC117] [SC118] [SC119] an instructor marks with a rubric,
   await button(dialog(), 'Add an item').click()
   await owner.keyboard.type('A return type')
   await dialog().getByLabel('Points for item 2').fill('1')
-  await expect(dialog()).toContainText('This changes no grade.')
+  await expect(dialog()).toContainText('This changes 2 totals.')
   await owner.keyboard.press('Escape')
   await button(owner, 'Keep editing').click()
   await expect(owner.getByRole('alertdialog')).toBeHidden()

@@ -62,7 +62,7 @@ const DEFENCE: Request = [
 const RUBRIC: Request = [
   'PUT',
   `/rubrics/${LESSON}`,
-  { rubric: { pointsMax: 4, startsFull: false, items: [] }, follows: 0 },
+  { rubric: { pointsMax: 4, startsFull: false, items: [] }, follows: 0, holdsResults: true },
 ]
 const WITHDRAWAL: Request = ['PUT', `/lessons/${LESSON}/withdrawal`, { countsFor: 'nobody' }]
 const decision = ({ id }: Person, body: object): Request => ['PUT', `/members/${id}/lessons/${LESSON}`, body]
@@ -358,7 +358,9 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
       expect(await readTables(test)).toEqual(before)
 
       expect(JSON.stringify(await test.json(one, 'GET', '/api/account/data'))).toContain('"action_rows":[]')
-      await test.json(one, 'POST', '/api/account/deletion', { name: 'One' })
+      const renamed = await act(['PUT', `/members/${one.id}`, { name: 'Uno', entry: null }])
+      await test.json(one, 'POST', '/api/account/deletion', { name: 'Uno' })
+      expect(await made.refusal(undoing(renamed))).toMatch(/^409 .*nothing left to undo/)
       await test.json(await test.addPerson('owner'), 'DELETE', `/api/deleted-accounts/${one.id}`)
       const { rows } = await sql<{
         all: string

@@ -34,6 +34,9 @@ async function findUndoable(call: UndoCall): Promise<ActionRow> {
   if (isUndone) throw new HttpError(409, 'This has been undone already. Reload the page.')
   if (isFromBeforeUpgrade(last))
     throw new HttpError(409, 'This was done before the school was upgraded, so it can only be changed back by hand.')
+  const changes = school.db.selectFrom('action_rows').select('id').where('action_id', '=', last.id)
+  if (!(await changes.limit(1).executeTakeFirst()))
+    throw new HttpError(409, 'This concerned an account that has been deleted since, so there is nothing left to undo.')
   for (const id of classesOf(last).filter((one) => one !== inClass.id)) {
     const other = await authoriseCaller(school.db, 'instructor', caller, { class: id }).catch((error: unknown) => {
       throw error instanceof HttpError
@@ -42,8 +45,8 @@ async function findUndoable(call: UndoCall): Promise<ActionRow> {
     })
     if (other!.isArchived) throw new HttpError(409, 'The other class is archived, so nothing in it can change.')
   }
-  const archiving = sql`select 1 from action_rows where action_id = ${last.id} and after ->> 'is_archived' = 'true'`
-  if (inClass.isArchived && (await archiving.execute(school.db)).rows.length === 0) throw new HttpError(409, ARCHIVED)
+  const archiving = changes.where(sql<boolean>`after ->> 'is_archived' = 'true'`)
+  if (inClass.isArchived && !(await archiving.executeTakeFirst())) throw new HttpError(409, ARCHIVED)
   return last
 }
 

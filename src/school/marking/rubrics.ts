@@ -11,6 +11,7 @@ import { recordEvents } from '../grades/events.ts'
 import { textField } from '../http/fields.ts'
 import { HttpError } from '../http/route.ts'
 import { requireSyllabusEntryParam } from '../teaching/path-params.ts'
+import { recordScheme } from '../teaching/scheme.ts'
 
 const { items: MAX_ITEMS, points: MAX_POINTS } = MARKING_LIMITS
 const MAXIMUM = `Marking can give more than 0 points, and up to ${MAX_POINTS}.`
@@ -60,10 +61,10 @@ export const RUBRIC_ROUTE = action({
   path: '/api/classes/:class/rubrics/:part/:name',
   access: 'instructor',
   what: 'change of a rubric',
-  body: z.object({ rubric: z.nullable(rubricSchema), follows: z.int() }),
+  body: z.object({ rubric: z.nullable(rubricSchema), follows: z.int(), holdsResults: z._default(z.boolean(), false) }),
   async act(call, db) {
     const { school, inClass, caller } = call
-    const [{ rubric, follows }, entry] = [call.body, requireSyllabusEntryParam(call)]
+    const [{ rubric, follows, holdsResults }, entry] = [call.body, requireSyllabusEntryParam(call)]
     if (school.course.lessons.get(entry.id)?.lesson.sitting)
       throw new HttpError(422, 'A drill or an exam has no code to mark. Give bonus points, or points by hand.')
     if (isDefenceId(entry.id))
@@ -71,6 +72,7 @@ export const RUBRIC_ROUTE = action({
     const present = await loadRubric(db, inClass.id, entry.id)
     if (present.revision !== follows)
       throw new HttpError(409, 'Somebody has just changed this rubric. Nothing was saved: open it again.')
+    if (holdsResults) await recordScheme(call, db, { lessons: { [entry.id]: { release: 'on-request' } } }, '')
     if (isDeepStrictEqual(present.rubric, rubric)) return
     const row = { class_id: inClass.id, lesson: entry.id, author_id: caller.id }
     await db

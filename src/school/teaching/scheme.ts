@@ -59,7 +59,7 @@ const SENTENCES: { [Key in keyof LessonScheme]: (value: LessonScheme[Key]) => st
 const describe = <Key extends keyof LessonScheme>(key: Key, scheme: LessonScheme): string => SENTENCES[key](scheme[key])
 
 /** `db` is a transaction. */
-async function recordScheme(
+export async function recordScheme(
   { school, inClass: { id: class_id }, caller }: Call<'instructor'>,
   db: Db,
   { dropLowest, lessons = {} }: SchemeChange,

@@ -116,7 +116,13 @@ export function History({ user, lesson, onUndone }: View['history'] & { onUndone
               {entry.reason !== '' && <p className={common.soft}>Reason: {entry.reason}</p>}
             </div>
             {entry.action?.canUndo && entries.find(({ action }) => action?.id === entry.action!.id) === entry && (
-              <UndoButton action={entry.action.id} text={textOf(entry)} onUndone={follow} />
+              <UndoButton
+                action={entry.action.id}
+                text={[entry.learner?.name, entry.lesson && titleOf(entry.lesson), textOf(entry)]
+                  .filter(Boolean)
+                  .join(': ')}
+                onUndone={follow}
+              />
             )}
           </li>
         ))}

@@ -57,7 +57,10 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
     .map((row) => ({ ...row, points: Number(row.points) }))
   const typed: Rubric = { pointsMax: Number(maximum), startsFull, items }
   const [opened] = useState(JSON.stringify(typed))
-  const [path, body] = [`${ofClass}/rubrics/${lesson}`, { rubric: removes ? null : typed, follows }]
+  const [holds, setHolds] = useState(true)
+  const canHold = rubric === null && isReleased
+  const path = `${ofClass}/rubrics/${lesson}`
+  const body = { rubric: removes ? null : typed, follows, holdsResults: canHold && holds }
   const isComplete = removes || (typed.pointsMax > 0 && items.every(({ text }) => text.trim() !== ''))
   const preview = usePreview(path, isComplete ? body : null)
   const surprise = isComplete && !removes ? findSurprise(typed) : ''
@@ -68,10 +71,8 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
     setRows([...rows, row])
     setAdded(row.id)
   }
-  const save = async ({ holds }: Record<string, string>) => {
+  const save = async () => {
     await school.request('PUT', path, body)
-    if (holds !== undefined)
-      await school.request('PUT', `${ofClass}/scheme`, { lessons: { [lesson]: { release: 'on-request' } } })
     onSaved()
     closeDialog(onClose)
   }
@@ -131,12 +132,12 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
             </Button>
           </div>
           {surprise !== '' && <Warning>{surprise}</Warning>}
-          {rubric === null && isReleased && (
+          {canHold && (
             <Tick
-              name="holds"
               label="Hold the results back until I release them"
               hint="Otherwise, learners see each mark as soon as it is saved."
-              defaultChecked
+              checked={holds}
+              onChange={({ target }) => setHolds(target.checked)}
             />
           )}
           {rubric !== null && (
