@@ -22,8 +22,9 @@ export function onInterrupt(act: () => void | Promise<void>): () => void {
 export function untilInterrupted(): Promise<void> {
   return new Promise((resolve) => {
     let asked = false
-    const handler = (): void => {
-      if (asked) process.exit(INTERRUPTED)
+    const handler = (signal: NodeJS.Signals): void => {
+      // A hang-up can arrive twice: from the terminal, and from the launcher.
+      if (asked && signal !== 'SIGHUP') process.exit(INTERRUPTED)
       asked = true
       resolve()
     }

@@ -17,6 +17,7 @@ export const PACKAGE = path.join(CACHE, 'faultline')
 
 /** Files of the project that the command reads, at the same paths. */
 const READ = [
+  'src/node/bootstrap/kill-on-exit.mjs',
   'src/node/bootstrap/node.mjs',
   'src/node/bootstrap/run.mjs',
   'src/node/packages/best_files.py',

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { CACHE } from '../../src/node/system/paths.ts'
 import type { Made } from '../steps.ts'
 import type { FromWorker, ToWorker } from './worker.ts'
+import { killOnExit } from '../../src/node/bootstrap/kill-on-exit.mjs'
 
 const PROGRAM = new URL('./worker.ts', import.meta.url)
 
@@ -45,6 +46,7 @@ export class Workers {
       env: { ...process.env, NODE_ENV: 'production', NODE_COMPILE_CACHE: COMPILE_CACHE },
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
+    killOnExit(worker)
     if (isPooled) lowerPriority(worker)
     return worker
   }

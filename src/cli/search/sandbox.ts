@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { createBirpc } from 'birpc'
 import type * as z from 'zod/mini'
 import { getErrorMessage } from '../../lib/error-message.ts'
-import { killOnExit } from '../../node/sandbox/kill-on-exit.ts'
+import { killOnExit } from '../../node/bootstrap/kill-on-exit.mjs'
 import { ENVIRONMENT, FLAGS } from '../../node/sandbox/permissions.ts'
 import type { Call, CommandFunctions, SandboxFunctions } from './messages.ts'
 

@@ -8,6 +8,7 @@ import { ensurePackages, isInstalled } from './packages.mjs'
 import { findPython } from './python.mjs'
 import { fail, ROOT, run } from './run.mjs'
 import { ensureShim } from './shim.mjs'
+import { killOnExit } from './kill-on-exit.mjs'
 
 const WHEELS = path.join(ROOT, '.cache', 'wheels')
 
@@ -24,6 +25,7 @@ function fetchWheelsAhead() {
   const script = ['tools/sandbox/named_files.py', WHEELS, 'python/requirements.lock']
   const env = { ...process.env, PIP_NO_INPUT: '1', PYTHONUTF8: '1' }
   const child = spawn(command, [...args, ...script], { cwd: ROOT, env, stdio: 'ignore' })
+  killOnExit(child)
   return new Promise((resolve) => child.on('error', resolve).on('close', resolve))
 }
 

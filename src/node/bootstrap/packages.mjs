@@ -5,6 +5,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { GROUPS, lockOf } from './package-groups.mjs'
 import { ROOT, run } from './run.mjs'
+import { killOnExit } from './kill-on-exit.mjs'
 
 /** @typedef {import('./package-groups.d.mts').Group} Group */
 
@@ -146,6 +147,7 @@ export function askNpm(args, cwd) {
  * @param {import('node:child_process').ChildProcess} child
  */
 function endWithThisProcess(child) {
+  killOnExit(child)
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM'])) {
     const end = () => {
       child.kill('SIGKILL')

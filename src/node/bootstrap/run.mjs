@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { killOnExit } from './kill-on-exit.mjs'
 
 export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../../..')
 
@@ -16,11 +17,14 @@ export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '
  */
 export function run(command, args, options = {}) {
   const child = spawn(command, args, { stdio: 'inherit', cwd: ROOT, ...options })
+  killOnExit(child)
   const forward = (/** @type {NodeJS.Signals} */ signal) => {
     child.kill(signal)
   }
   const ignore = () => {}
   process.on('SIGTERM', forward)
+  // A closed terminal would otherwise end this process, and with it a child that is still shutting down.
+  process.on('SIGHUP', forward)
   process.on('SIGINT', ignore)
   const orphaned = endWithNpm(() => {
     child.kill('SIGTERM')
@@ -29,6 +33,7 @@ export function run(command, args, options = {}) {
     child.on('error', reject)
     child.on('close', (code, signal) => {
       process.off('SIGTERM', forward)
+      process.off('SIGHUP', forward)
       process.off('SIGINT', ignore)
       clearInterval(orphaned)
       resolve(code ?? (signal === 'SIGINT' ? 130 : signal === 'SIGTERM' ? 143 : 1))

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { findPython } from '../bootstrap/python.mjs'
 import { CACHE, ROOT } from '../system/paths.ts'
+import { killOnExit } from '../bootstrap/kill-on-exit.mjs'
 
 /** How to run a pip that supports wheels for other platforms (23.2 or later). */
 export interface Pip {
@@ -84,6 +85,7 @@ export const listIndexFiles = (pip: Pip, name: string): Promise<{ code: number; 
 function runToItsEnd({ command, env }: Pip, args: string[]): Promise<{ code: number; output: string }> {
   return new Promise((resolve) => {
     const child = spawn(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'] })
+    killOnExit(child)
     let output = ''
     child.stdout.on('data', (chunk) => (output += String(chunk)))
     child.stderr.on('data', (chunk) => (output += String(chunk)))

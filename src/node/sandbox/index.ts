@@ -3,7 +3,7 @@ import os from 'node:os'
 import type { BootProgress, EngineMessage, HostMessage, SandboxRuntime } from '../../contract/runtime.ts'
 import type { Channel, ChannelHandlers } from '../../runtime/client/channel.ts'
 import { createRemoteRuntime } from '../../runtime/client/remote-runtime.ts'
-import { killOnExit } from './kill-on-exit.ts'
+import { killOnExit } from '../bootstrap/kill-on-exit.mjs'
 import { SHORT_LIVED_FLAGS, ENVIRONMENT, FLAGS, HEAP } from './permissions.ts'
 import { CHILD } from './places.ts'
 

@@ -9,6 +9,7 @@ import { renameWithRetry } from '../../course/lesson/rename-with-retry.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { CACHE } from '../../node/system/paths.ts'
 import { warnOnce } from '../../node/warnings.ts'
+import { killOnExit } from '../../node/bootstrap/kill-on-exit.mjs'
 
 /** Something to compress with xz. That takes about a second for each megabyte, so results are kept by content. */
 export interface XzJob {
@@ -77,6 +78,7 @@ function encode(job: XzJob, level: number, target: string): Promise<void> {
     const child = spawn(command, [...args, '-c', ENCODE, temp, JSON.stringify(filterOf(job, level))], {
       stdio: ['pipe', 'ignore', 'pipe'],
     })
+    killOnExit(child)
     let reason = ''
     child.stderr.on('data', (chunk) => (reason += String(chunk)))
     // If Python ends before it has read everything, its own message is the one to show.
