@@ -8,8 +8,9 @@ export const BUILD_PLAN = new URL('./plan/build-plan.ts', import.meta.url)
 
 /** Makes what a browser on this machine needs of dist/ and public/ to run any lesson. */
 export async function makePage(make: Make, page: 'page' | 'pageForHosts' = 'page'): Promise<IndexSetting> {
-  // pip's settings may change while the sources do not, so every build asks for them.
-  const [, index] = await Promise.all([make(page, 'image', 'lessonPackages', 'editorPrograms'), indexSetting()])
+  // The setting may change while the sources do not, so every build writes it.
+  const index = indexSetting()
+  await make(page, 'image', 'lessonPackages', 'editorPrograms')
   writeIndexSetting(DIST, index)
   return index
 }

@@ -92,8 +92,8 @@ const siteStep = async (course: string): Promise<Step> => ({
   async run() {
     replaceFolder(course, FIXTURE_COURSE)
     const next = `${FIXTURE_SITE}.next`
-    const [index] = await Promise.all([indexSetting(), bundlePage(next)])
-    writeIndexSetting(next, index)
+    await bundlePage(next)
+    writeIndexSetting(next, indexSetting())
     const page = fs.readFileSync(path.join(next, 'index.html'), 'utf8')
     fs.writeFileSync(path.join(next, 'isolated.html'), isolatedPage(page))
     fs.copyFileSync(path.join(FIXTURE, '404.html'), path.join(next, '404.html'))

@@ -198,3 +198,12 @@ export interface HarmlessMutation {
   name: string
   line: number
 }
+
+/** Whether a course has an instructor who grades its learners' work. */
+export const isForClass = ({
+  audience,
+  title,
+}: {
+  audience?: Audience | undefined
+  title?: string | undefined
+}): boolean => (audience ? audience === 'class' : Boolean(title))

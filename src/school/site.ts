@@ -23,7 +23,7 @@ export async function buildSchoolSite(
   if (course.problems.length > 0) throw new UsageError('the course has problems:', course.problems)
   for (const note of course.notes) say(`${escapeControlChars(note)}\n`)
   const out = path.resolve(data, 'site')
-  const options = { local, leftOut: [], index: await indexSetting(), isSchool: true }
+  const options = { local, leftOut: [], index: indexSetting(), isSchool: true }
   const forClass = { ...course, inPage: { ...course.inPage, audience: 'class' as const } }
   const { page, image } = await pageForAnyCourse()
   const files = [...course.files].map(([name, content]) => [name, sha256(content)])

@@ -7,6 +7,7 @@ import { pageFiles } from '../../src/publish/site/page.ts'
 import { worldScript } from '../../src/publish/site/world-script.ts'
 import { course, lesson } from './course.ts'
 import { faultline, folder } from './faultline.ts'
+import { PAGE } from './small-page.ts'
 
 let made: ReturnType<typeof folder>[] = []
 afterEach(() => {
@@ -17,14 +18,6 @@ const at = (files: Record<string, string>): string => {
   const one = folder(files)
   made.push(one)
   return one.dir
-}
-
-/** A minimal version of the page that `vite build --mode apart` makes. */
-const PAGE: Record<string, string> = {
-  'index.html':
-    '<head><script type="application/json" id="course">{}</script><meta http-equiv="Content-Security-Policy" content="frame-src about:" /><title>Faultline</title><meta name="description" content="x" /><script>var id, lessons = {}</script></head>',
-  'app.webmanifest': '{"name":"Faultline","icons":[]}',
-  'service-worker.js': 'self.page={"version":"1","entry":"assets/index.js","files":["index.html"],"later":[]};\nwork()',
 }
 
 describe('a course as a site has it', () => {

@@ -2,6 +2,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { OWN_FILES } from '../../src/node/output/own-files.ts'
 import { faultline, folder } from './faultline.ts'
 
 // A hundred runs of a lab of three with real interpreters are slow on a busy machine.
@@ -66,7 +67,7 @@ describe('faultline explore', () => {
       remedy: 'message',
       text: expect.stringContaining('store received PUT /orders/1/published from orders.'),
     })
-    expect(readdirSync(path.join(dir, 'found'))).toHaveLength(report.failing)
+    expect(readdirSync(path.join(dir, 'found')).filter((name) => name !== OWN_FILES)).toHaveLength(report.failing)
     const again = await faultline(dir, 'run', '.', '--schedule', path.join('found', `branch-${index + 1}.json`))
     expect(again.stdout).toContain('PUT /orders/1/published HTTP/1.1" 200')
     expect(again.stdout).toContain('invariant-1: 200 [1]')

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
+import { OWN_FILES } from '../../src/node/output/own-files.ts'
 import { hashLog } from '../../src/page/app/run-links.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import type { LabEvent } from '../../src/contract/events.ts'
@@ -107,7 +108,9 @@ describe('faultline swarm', () => {
     expect(report.list).toHaveLength(report.failures)
     expect(report.list.length).toBeGreaterThan(report.findings.length)
     expect(code).toBe(1)
-    expect(readdirSync(path.join(dir, 'found'))).toHaveLength(report.findings.length)
+    expect(readdirSync(path.join(dir, 'found')).filter((name) => name !== OWN_FILES)).toHaveLength(
+      report.findings.length,
+    )
     const shortest = await faultline(dir, 'run', '.', '--schedule', `found/seed-${seed}.json`)
     expect(shortest.stdout).toContain('after-1: 503')
 

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, it } from 'vitest'
@@ -7,6 +7,7 @@ import { writeOut } from '../../src/cli/search/write-findings.ts'
 import { readLink } from '../../src/contract/link-encoding.ts'
 import type { Schedule } from '../../src/checks/explore/schedule.ts'
 import { applyEdits } from '../../src/page/stores/files.ts'
+import { tempFolder } from '../tools/temp.ts'
 
 const LESSON = 'lessons/04-resilience/01-timeouts'
 const schedule: Schedule = {
@@ -37,4 +38,18 @@ it('[L3] a schedule of a lesson is written as a link, too, which holds the files
   } finally {
     await rm(folder, { recursive: true })
   }
+})
+
+it('[CM1] a finding replaces an earlier one, but neither an edited check nor another file', async () => {
+  const folder = tempFolder({ 'old.json': JSON.stringify(schedule, null, 1), 'mine.json': '{}' })
+  const target = { ...(await readTarget(LESSON)), lesson: null }
+  const save = (name: string, check: string) =>
+    writeOut(folder, [{ name, schedule: { ...schedule, seed: 1 }, check }], target)
+  const check = path.join(folder, 'test_old.py')
+  await save('old', 'first')
+  expect(await save('old', 'second')).toEqual([path.join(folder, 'old.json'), check])
+  await writeFile(check, 'mine')
+  await save('old', 'third')
+  expect(await readFile(check, 'utf8')).toBe('mine')
+  await expect(save('mine', '')).rejects.toThrow('mine.json')
 })

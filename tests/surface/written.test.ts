@@ -57,7 +57,7 @@ it("the browser's database keeps its name, version, tables and rows", async () =
 })
 
 it('downloaded packages keep their rows, and a site the setting for its index', async () => {
-  const setting = serializeIndexSetting({ url: 'URL', note: '' }).trim()
+  const setting = serializeIndexSetting({ url: 'URL' }).trim()
   const rows = linesOf('packages', types['downloaded']!)
   await pin('packages', [...section('Rows of faultline-packages', rows), ...section(INDEX_SETTING, [setting])])
 })

@@ -82,9 +82,7 @@ export function projectPackages(): Plugin {
     configureServer(server) {
       server.middlewares.use(`/${INDEX_SETTING}`, (_request, response, next) => {
         own<typeof import('../../src/node/packages/index-setting.ts')>('src/node/packages/index-setting.ts')
-          .then(async ({ indexSetting, serializeIndexSetting }) =>
-            response.end(serializeIndexSetting(await indexSetting())),
-          )
+          .then(async ({ localIndexSetting }) => response.end(await localIndexSetting()))
           .catch(next)
       })
     },

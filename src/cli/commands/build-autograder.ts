@@ -18,6 +18,7 @@ import { verifySolutionPasses } from '../../publish/autograder/verify-solution.t
 import { OK } from '../../node/errors.ts'
 import { printLine } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { lockOutput } from '../../node/output/lock.ts'
 
 /** `faultline build --autograder PLATFORM`: builds what a platform needs to grade the submissions for one lesson. */
 export async function buildAutograderCommand(course: string, options: AutograderOptions): Promise<number> {
@@ -26,6 +27,7 @@ export async function buildAutograderCommand(course: string, options: Autograder
   const place = resolveLessonOption(course, options.lesson)
   const out =
     options.out ?? `${path.basename(path.resolve(place.folder))}-${platform}${platform === 'gradescope' ? '.zip' : ''}`
+  using _lock = lockOutput(out)
   assertReplaceableOutput(platform, out)
   const contents = await collectAutograderContents(place, platform, withheld)
   const { loaded, files, minutes, packageLists } = contents

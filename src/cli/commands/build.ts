@@ -1,28 +1,34 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { plural } from '../../lib/plural.ts'
-import { PLATFORM_PAGE } from '../../contract/lms-launcher.ts'
+import { isForClass } from '../../contract/lesson.ts'
 import { sizeOfFolder } from '../../publish/site/finish-site.ts'
 import { makeSite } from '../../publish/site/make-site.ts'
 import { unneededParts, type OptionalPart } from '../../publish/site/optional-parts.ts'
-import { megabytes, replaceFolder } from '../../node/system/files.ts'
+import { megabytes } from '../../node/system/files.ts'
 import { serve } from '../../publish/site/serve.ts'
 import { listShadeCorrections } from '../../course/lesson/palette.ts'
 import { archivePublished } from '../../grading/editions/publish.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
-import { formatScormAdvice, describeLostScos } from '../../publish/lms/scorm-advice.ts'
+import { formatScormAdvice } from '../../publish/lms/scorm-advice.ts'
 import { platformOrigin, siteAddress } from '../../publish/lms/launcher.ts'
 import { buildCourseOutline } from '../../publish/lms/outline.ts'
-import { assertReplaceablePackage, scosOfPackage, type PackageKind } from '../../publish/lms/package.ts'
+import { assertReplaceablePackage, type PackageKind } from '../../publish/lms/package.ts'
 import { writePackage } from '../../publish/lms/write-package.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { indexSetting } from '../../node/packages/index-setting.ts'
 import { dim, printLine, strong } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
-import { warn } from '../../node/warnings.ts'
 import { siteCourse } from '../../publish/site/course.ts'
+import { readCourse } from '../../course/lesson/course.ts'
+import { lockOutput } from '../../node/output/lock.ts'
+import { OWN_FILES, readContents, writeOwnFiles } from '../../node/output/own-files.ts'
+import { assertPackageKeepsWork, assertSiteKeepsWork } from '../../publish/lms/earlier-build.ts'
+import { listScos } from '../../publish/lms/scorm.ts'
+import { assertSiteFolder, SITE } from '../../publish/site/site-folder.ts'
+import { recordCourseId } from '../new/course-id.ts'
 
 export interface BuildCommand {
   out?: string
@@ -59,25 +65,35 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   const site = options.hostedAt === undefined ? undefined : siteAddress(options.hostedAt)
   const origins = options.allowPlatform?.map(platformOrigin)
   const root = courseAt(dir)
-  if (lms === undefined) refuseOther(out)
+  using lock = lockOutput(out)
+  if (lms === undefined) assertSiteFolder(out)
   else assertReplaceablePackage(out)
-  const course = await siteCourse(root, { solutions: options.solutions })
+  // A package that only opens a site has no lessons in it.
+  const solutions = site !== undefined || (options.solutions ?? !isForClass(readCourse(root).settings))
+  let course = await siteCourse(root, { solutions })
   if (course.problems.length > 0)
     throw new UsageError('the course has problems, so no site was built:', course.problems)
   if (course.inPage.cards.length === 0)
     throw new UsageError(`${dir} has no lessons yet. Begin one: npx faultline new lesson PART "Title"`)
+  const outline = buildCourseOutline(course)
+  const hosted = origins && { origins, course: outline.name }
+  const scos = lms === 'scorm' ? listScos(outline, perLesson) : null
+  if (lms === undefined) assertSiteKeepsWork(out, hosted?.course)
+  else assertPackageKeepsWork(out, outline.name, scos)
+  // The site's version depends on course.yaml.
+  if ((lms ?? hosted) && recordCourseId(root, outline.name)) course = await siteCourse(root, { solutions })
   if (course.look.colour !== undefined)
     for (const line of listShadeCorrections(course.look.colour))
       process.stderr.write(`${path.join(root, 'lessons', 'course.yaml')}: ${line}\n`)
   for (const note of course.notes) printLine(`${escapeControlChars(note)}\n`)
+  if (!solutions && options.solutions === undefined) printLine(`${FOR_CLASS}\n`)
   const archived = await archivePublished(root)
   if (archived !== '') process.stderr.write(`${archived}\n`)
   const told = `${escapeControlChars(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
   const leftOut =
     everything || site !== undefined ? [] : unneededParts(course.lessons, { isPackage: lms !== undefined })
-  const index = await indexSetting()
+  const index = indexSetting()
   if (lms !== undefined) {
-    const before = scosOfPackage(out)
     await writePackage(course, path.resolve(out), { kind: lms, local, perLesson, leftOut, index, site })
     printLine(
       `${told}, ${sizeText(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`,
@@ -85,34 +101,27 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
     sayLeftOut(leftOut)
     if (site === undefined) printLine(`\n${escapeControlChars(index.note)}`)
     else printLine(`\nIt opens ${site}. Build that site with --allow-platform and the address of your platform.`)
-    if (lms === 'scorm') {
-      const scos = scosOfPackage(out)
-      printLine(`\n${formatScormAdvice(scos, site === undefined && options.solutions !== false)}`)
-      const warning = describeLostScos(before, scos)
-      if (warning !== null) warn(`\nwarning: ${warning}`)
-    }
+    if (scos) printLine(`\n${formatScormAdvice(scos)}`)
     return OK
   }
-  const hosted = origins && { origins, course: buildCourseOutline(course).name }
-  const hadPlatforms = fs.existsSync(path.join(out, PLATFORM_PAGE))
-  await makeSite(course, path.resolve(out), { local, leftOut, index, hosted }, (folder) =>
-    replaceFolder(folder, path.resolve(out)),
-  )
-  const size = sizeOfFolder(out)
+  let size = 0
+  await makeSite(course, path.resolve(out), { local, leftOut, index, hosted }, (folder) => {
+    writeOwnFiles(out, SITE, readContents(folder))
+    size = sizeOfFolder(folder) + fs.statSync(path.join(out, OWN_FILES)).size
+  })
   printLine(
     `${told}, ${megabytes(size)}.${local ? '' : ' Any static host can serve this folder (docs/teaching/DEPLOY.md).'}`,
   )
   if (origins) printLine(`Packages built with --hosted-at can open it from ${origins.join(', ')}.`)
-  else if (hadPlatforms) process.stderr.write(`warning: ${NO_MORE_PLATFORMS}\n`)
   sayLeftOut(leftOut)
   printLine(`\n${escapeControlChars(index.note)}`)
+  // Another build may update the site while it is shown.
+  lock.release()
   if (open) await show(out)
   return OK
 }
 
-const NO_MORE_PLATFORMS =
-  'learning platforms could open the site that this build replaced, but cannot open this one. ' +
-  'Build again with --allow-platform.'
+const FOR_CLASS = 'The course is for a class. To let learners see the solutions, build with --solutions.'
 
 const sizeText = (bytes: number): string => (bytes < 1e6 ? `${Math.round(bytes / 1e3)} kB` : megabytes(bytes))
 
@@ -138,14 +147,5 @@ function courseAt(dir: string): string {
   if (fs.existsSync(path.join(root, 'lessons'))) return root
   throw new UsageError(
     `${dir} is not a course: it has no folder lessons/. To begin one: npx faultline new course DIR "Title of its first part"`,
-  )
-}
-
-/** Refuses to replace anything but an older site. */
-function refuseOther(out: string): void {
-  const names = fs.existsSync(out) ? fs.readdirSync(out) : []
-  if (names.length === 0 || ['index.html', 'service-worker.js', 'sandbox'].every((name) => names.includes(name))) return
-  throw new UsageError(
-    `${out} is not empty, and is no site of a course. Name another folder with --out, so that nothing in this one is lost.`,
   )
 }

@@ -37,6 +37,7 @@ import { openCourse } from '../../node/find-lessons.ts'
 import { printLine } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { warnOnce } from '../../node/warnings.ts'
+import { lockOutput } from '../../node/output/lock.ts'
 
 export interface CertifyCommand {
   issuer: string
@@ -57,6 +58,8 @@ interface Planned {
 /** `faultline certify RESULTS`: signs the badges that a class has earned. It is safe to run again. */
 export async function certifyCommand(folder: string, options: CertifyCommand): Promise<number> {
   const { results, ungraded, similar, ...editions } = await readResults(folder)
+  using _issuer = lockOutput(options.issuer)
+  using _out = path.relative(options.issuer, options.out) === '' ? null : lockOutput(options.out)
   const issuer = await IssuerFolder.open(options.issuer)
   const graded = results.map(({ lesson }) => lesson)
   const offered = await readAchievements(options, issuer, graded, editions)

@@ -15,6 +15,7 @@ import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { journalSchema, lineSchema } from '../search/messages.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
 import { readTarget } from '../search/target.ts'
+import { assertReplaceableFile } from '../../node/output/named-file.ts'
 
 export interface ChaosCommand {
   seed: number
@@ -25,6 +26,7 @@ export interface ChaosCommand {
 
 /** `faultline chaos EXPERIMENT DIR`: runs a Chaos Toolkit experiment on a lab, in virtual time. */
 export async function chaosCommand(file: string, dir: string, options: ChaosCommand): Promise<number> {
+  assertReplaceableFile('--journal', options.journal)
   const { files, lab } = await readTarget(dir, { cluster: options.cluster })
   const text = await readFile(file).then(decodeText, () => {
     throw new UsageError(

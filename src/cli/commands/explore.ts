@@ -32,6 +32,7 @@ import { readTarget, type Target } from '../search/target.ts'
 import { writeOut } from '../search/write-findings.ts'
 import { printWrittenFiles } from '../output/written-files.ts'
 import { printPointOfNoReturn } from '../output/points-of-no-return.ts'
+import { lockOutput } from '../../node/output/lock.ts'
 
 export interface ExploreCommand extends ScenarioOptions {
   /** Virtual ns. */
@@ -58,6 +59,7 @@ const MARK_AFTER = 120
 
 /** `faultline explore DIR`: tries every crash point and every order of messages, from one moment on. */
 export async function exploreCommand(dir: string, options: ExploreCommand): Promise<number> {
+  using _lock = options.out === undefined ? null : lockOutput(options.out)
   const started = performance.now()
   const sandboxes: SearchSandbox[] = []
   const release = onInterrupt(() => {

@@ -1,6 +1,3 @@
-import { mkdir, readdir, writeFile } from 'node:fs/promises'
-import path from 'node:path'
-import { toFileBytes } from '../../contract/files.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
 import { listUnlockedProjects } from '../../contract/repository.ts'
 import { readLab } from '../../lab/read-lab.ts'
@@ -16,6 +13,7 @@ import { isLessonName, prefixProblemPaths, runnableLesson } from '../../node/fin
 import { LESSON_DECIDES, buildProject, readFolder, withCluster } from '../../node/read-folder.ts'
 import { readKit } from '../../node/python-sources.ts'
 import { printLine, printJson } from '../output/print.ts'
+import { writeNewFolder } from '../../node/output/new-folder.ts'
 
 export interface ExportCommand {
   out: string
@@ -28,13 +26,7 @@ export interface ExportCommand {
 export async function exportCommand(from: string, options: ExportCommand): Promise<number> {
   const exported = await readExported(from, options.solution ?? false, options.cluster)
   const project = exportProject(exported, await readKit())
-  if ((await readdir(options.out).catch(() => [])).length > 0)
-    throw new UsageError(`--out ${options.out} is not empty. Name a new folder, so that nothing in this one is lost.`)
-  for (const [name, content] of Object.entries(project)) {
-    const file = path.join(options.out, name)
-    await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, toFileBytes(content))
-  }
+  writeNewFolder(options.out, project)
   if (options.json) printJson({ out: options.out, files: Object.keys(project).sort() })
   else
     printLine(

@@ -36,6 +36,7 @@ import { resultsCsv, resultsJson, resultsJunit, totalsCsv } from '../../grading/
 import { printLine, printJson } from '../output/print.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
 import { withManualPaths } from '../../node/manual-paths.ts'
+import { lockOutput } from '../../node/output/lock.ts'
 
 export interface GradeCommand extends ClassInputs, BatchOptions {
   column?: string
@@ -49,6 +50,8 @@ export interface GradeCommand extends ClassInputs, BatchOptions {
 /** `faultline grade SUBMISSIONS`: grades a whole class. Repeating it gives the same result. */
 export async function gradeCommand(place: string, options: GradeCommand): Promise<number> {
   const { out } = options
+  // Shards can work side by side, because each grade has a file of its own.
+  using lock = lockOutput(out, options.shard ? 'shared' : 'exclusive')
   const scratch = await mkdtemp(path.join(tmpdir(), 'faultline-class-'))
   const group = await openClass(place, options, scratch).finally(() => rm(scratch, { recursive: true, force: true }))
   const { learners, attempts, rules, gradebook } = group
@@ -56,7 +59,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const work = [...solutions, ...attempts]
   const grades = await gradeAll(work, options)
   const left = new Set(work.filter(({ key }) => !grades.has(key)).map(({ key }) => key)).size
-  if (left > 0) {
+  if (left > 0 || (options.shard && !lock.take('exclusive'))) {
     printLine(
       `${plural(grades.size, 'submission')} graded; ${left} are for the other parts. When all parts are done, run the same command without --shard: it writes the results.`,
     )
@@ -110,7 +113,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     },
   }
   const feedback = await feedbackZips(report, learners, rules.groups)
-  await writeResults(out, {
+  writeResults(out, {
     ...evidence,
     ...gradebooks,
     ...(filled && { [WRITTEN_GRADES_FILE]: JSON.stringify(filled.written) }),

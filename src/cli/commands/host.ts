@@ -23,6 +23,7 @@ import {
 import { watchProject } from '../host/watch.ts'
 import { readCommands, readSchedule } from '../input/run-inputs.ts'
 import { closeLog, openLog } from '../output/run-output.ts'
+import { assertReplaceableFile } from '../../node/output/named-file.ts'
 
 export interface HostCommand {
   seed: number
@@ -74,6 +75,7 @@ export async function hostCommand(dir: string, options: HostCommand, place: Host
   const interrupted = untilInterrupted()
   const closing = [() => session.dispose()]
   try {
+    assertReplaceableFile('--record', options.record)
     const project = options.wait ? null : await readProject(dir, readingOf(options))
     const pages = place.kept && servicePages(() => addresses, place.kept)
     const control = await openControl(session, {

@@ -1,6 +1,6 @@
-import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import path from 'node:path'
-import { toFileBytes, type Files } from '../../contract/files.ts'
+import type { Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
@@ -11,21 +11,16 @@ import { TUTORIAL } from '../import/course.ts'
 import { fromTutorialKit } from '../import/tutorialkit.ts'
 import { printLine } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { writeNewFolder } from '../../node/output/new-folder.ts'
 
 /** `faultline import tutorialkit DIR`: makes a new course, and lists what could not be converted. */
 export async function importTutorialKit(dir: string, { out }: { out: string }): Promise<number> {
   if (!(await isFolder(path.join(dir, TUTORIAL))))
     throw new UsageError(`${dir} is no TutorialKit course: it has no ${TUTORIAL}. Give the folder in which src/ is.`)
-  if ((await readdir(out).catch(() => [])).length > 0)
-    throw new UsageError(`${out} is not empty. Name a new folder with --out, so that nothing in this one is lost.`)
   const { files, lessons, lost } = fromTutorialKit(await readCourse(dir))
   if (lessons === 0)
     throw new UsageError(`${path.join(dir, TUTORIAL)} has no lessons: a lesson is a folder with a content.md.`)
-  for (const [name, content] of Object.entries(files)) {
-    const file = path.join(out, name)
-    await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, toFileBytes(content))
-  }
+  writeNewFolder(out, files)
   const broken = (await loadLessons(out)).filter(({ problems }) => problems.length > 0)
   sayList('Not carried over:', lost, dir)
   sayList(

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { copyFile, readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { stringify } from 'yaml'
@@ -15,7 +15,8 @@ import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { printLine } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
-import { writeAtomic } from '../../node/system/files.ts'
+import { listFiles, writeAtomic } from '../../node/system/files.ts'
+import { lockOutput } from '../../node/output/lock.ts'
 
 export interface NewIssuer {
   name: string
@@ -31,6 +32,7 @@ export interface NewIssuer {
 /** `faultline issuer new DIR`: makes an issuer's folder. It writes nothing unless all options can be used. */
 export async function newIssuer(dir: string, options: NewIssuer): Promise<number> {
   const { name, url, email, colour, signatory, signatoryTitle: title } = options
+  using _lock = lockOutput(dir)
   const file = path.join(dir, 'issuer.yaml')
   if (existsSync(file)) {
     throw new UsageError(`${file} already exists. Edit it, then run: npx faultline issuer publish ${dir}`)
@@ -48,15 +50,31 @@ export async function newIssuer(dir: string, options: NewIssuer): Promise<number
   const settings = { name, url, email, logo: logo?.name, colour, signatory: signs }
   const [issue] = issuerSchema.safeParse(settings).error?.issues ?? []
   if (issue) throw new UsageError(`--${String(issue.path[0])}: ${issue.message}. See npx faultline issuer new --help.`)
+  assertNothingIsReplaced(
+    dir,
+    [logo, signature].filter((picture) => picture !== undefined),
+  )
   const passphrase = await askNewPassphrase()
   writeAtomic(file, stringify(settings))
   for (const picture of [logo, signature]) if (picture) writeAtomic(path.join(dir, picture.name), picture.bytes)
-  return addKey(await IssuerFolder.open(dir), passphrase)
+  return await addKey(await IssuerFolder.open(dir), passphrase)
+}
+
+/** [CM1] The folder may be a website's, with a logo and a folder public/ of its own. */
+function assertNothingIsReplaced(dir: string, pictures: readonly { name: string; bytes: Uint8Array }[]): void {
+  const published = listFiles(path.join(dir, 'public'))
+  const isOther = ({ name, bytes }: (typeof pictures)[number]): boolean =>
+    existsSync(path.join(dir, name)) && !readFileSync(path.join(dir, name)).equals(bytes)
+  const taken = published.length > 0 && !published.includes('issuer.json') ? 'public' : pictures.find(isOther)?.name
+  if (taken !== undefined)
+    throw new UsageError(`${path.join(dir, taken)} exists already. Name another folder, so that it is not replaced.`)
 }
 
 /** `faultline issuer key DIR`: replaces the signing key with a new one. */
-export const newKey = async (dir: string): Promise<number> =>
-  addKey(await IssuerFolder.open(dir), await askNewPassphrase())
+export async function newKey(dir: string): Promise<number> {
+  using _lock = lockOutput(dir)
+  return await addKey(await IssuerFolder.open(dir), await askNewPassphrase())
+}
 
 async function addKey(issuer: IssuerFolder, passphrase: string): Promise<number> {
   const now = new Date()
@@ -78,6 +96,7 @@ async function signAndSave(issuer: IssuerFolder): Promise<void> {
 
 /** `faultline issuer publish DIR`: writes public/ again, with today's date on the list of revoked badges. */
 export async function publish(dir: string): Promise<number> {
+  using _lock = lockOutput(dir)
   const issuer = await IssuerFolder.open(dir)
   await signAndSave(issuer)
   printLine(upload(issuer))
@@ -86,6 +105,7 @@ export async function publish(dir: string): Promise<number> {
 
 /** `faultline issuer revoke DIR WHAT`: revokes a badge, all badges of a learner, or a key. */
 export async function revoke(dir: string, what: string, reason: string): Promise<number> {
+  using _lock = lockOutput(dir)
   const issuer = await IssuerFolder.open(dir)
   const key = /^\d+$/.test(what) ? issuer.trusted.keys[Number(what) - 1] : undefined
   const found = key ? [] : await findBadges(issuer, what)
@@ -119,6 +139,7 @@ export async function list(dir: string): Promise<number> {
 
 /** `faultline issuer recover DIR BADGES...`: rebuilds the register from what is left of it, and from badges' files. */
 export async function recover(dir: string, folders: string[]): Promise<number> {
+  using _lock = lockOutput(dir)
   const issuer = await IssuerFolder.withoutRegister(dir)
   const file = path.join(dir, REGISTER)
   const remains = await readJson(file, registerSchema, '').catch(() => null)

@@ -4,7 +4,7 @@ import { decodeText } from '../../contract/decode-text.ts'
 import { savedFindingSchema, writeFindingLink } from '../../contract/finding-link.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { INDEX_SETTING } from '../../contract/packages.ts'
-import { indexSetting, serializeIndexSetting } from '../../node/packages/index-setting.ts'
+import { localIndexSetting } from '../../node/packages/index-setting.ts'
 import { serve } from '../../publish/site/serve.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -28,15 +28,15 @@ export interface OpenCommand {
 export async function openCommand(dir: string, options: OpenCommand): Promise<number> {
   await check(dir, options.cluster)
   const finding = options.finding === undefined ? '' : `&finding=${await linkTo(options.finding)}`
-  const [root, index] = await Promise.all([pageFolders(), indexSetting()])
+  const [root, index] = await Promise.all([pageFolders(), localIndexSetting()])
   const folder = serveFolder(dir, ensureFolderToken, options.cluster)
   const server = await serve({
     root,
     port: options.port,
     before(request, response) {
-      // The installed command's page names no package index.
+      // A built page never names the index of this machine's pip.
       if (request.url !== `/${INDEX_SETTING}`) return folder.answer(request, response)
-      response.writeHead(200, { 'content-type': 'application/json' }).end(serializeIndexSetting(index))
+      response.writeHead(200, { 'content-type': 'application/json' }).end(index)
       return true
     },
   })

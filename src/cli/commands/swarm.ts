@@ -24,6 +24,8 @@ import { searchSeeds } from '../search/seeds.ts'
 import { selectCheckFiles } from '../input/checks-folder.ts'
 import { readTarget } from '../search/target.ts'
 import { verifyInBrowser, verifyInProcesses } from '../search/verify.ts'
+import { lockOutput } from '../../node/output/lock.ts'
+import { assertReplaceableFile } from '../../node/output/named-file.ts'
 
 export interface SwarmCommand extends ScenarioOptions, Outputs {
   strategy?: 'rules' | 'random'
@@ -48,6 +50,9 @@ const DEFAULT_TIME = 90 * SECOND
 
 /** `faultline swarm DIR`: aims faults by the general rules, or injects random ones, different for each seed. */
 export async function swarmCommand(dir: string, options: SwarmCommand): Promise<number> {
+  assertReplaceableFile('--html', options.html)
+  assertReplaceableFile('--junit', options.junit)
+  using _lock = options.out === undefined ? null : lockOutput(options.out)
   const started = performance.now()
   const sandboxes: SearchSandbox[] = []
   const release = onInterrupt(() => {
@@ -102,7 +107,7 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     }
 
     const report = { ...result, project: path.basename(path.resolve(dir)), reach, wallMs: performance.now() - started }
-    await writeReports(report, options)
+    writeReports(report, options)
     if (json) printJson(toSwarmJson(report))
     else printVerdict(report, searched, options)
     return hasPassed(report) ? OK : FAILED

@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import path from 'node:path'
 import type { Schedule } from '../../checks/explore/schedule.ts'
 import type { SavedFinding } from '../../contract/finding-link.ts'
@@ -8,7 +9,7 @@ import { optionsText } from '../input/options-text.ts'
 import { replaySchema } from '../search/messages.ts'
 import type { SearchSandbox } from '../search/sandbox.ts'
 import type { Target } from '../search/target.ts'
-import { momentAt, writeOut, writeOutput } from '../search/write-findings.ts'
+import { momentAt, writeFor, writeOut } from '../search/write-findings.ts'
 import { renderHtmlReport } from './html.ts'
 import { renderJunitReport } from './junit.ts'
 import { toSchedule, type Report, type ReportedFinding } from './report.ts'
@@ -41,8 +42,7 @@ export async function saveFinding(
   if (out === undefined) return finding
   const schedule: Schedule & SavedFinding = { ...toSchedule(finding), finding, before }
   const moment = target.lesson && (await findMoment(finding, sandbox))
-  const files = await writeOut(out, [{ name, schedule, moment }], target)
-  if (finding.check) files.push(await writeOutput('--out', path.join(out, `test_${name}.py`), finding.check.text))
+  const files = await writeOut(out, [{ name, schedule, moment, check: finding.check?.text }], target)
   if (target.lesson) return { ...finding, files }
   return { ...finding, files, open: `faultline open ${shellQuote(dir)}${optionsText({ cluster, finding: files[0] })}` }
 }
@@ -53,7 +53,13 @@ async function findMoment({ seed, trial, recording }: Finding, sandbox: SearchSa
 }
 
 /** Writes the files of `--html` and `--junit`. */
-export async function writeReports(report: Report, { html, junit }: Outputs): Promise<void> {
-  if (html !== undefined) await writeOutput('--html', html, renderHtmlReport(report))
-  if (junit !== undefined) await writeOutput('--junit', junit, renderJunitReport(report))
+export function writeReports(report: Report, { html, junit }: Outputs): void {
+  if (html !== undefined) writeReport('--html', html, renderHtmlReport(report))
+  if (junit !== undefined) writeReport('--junit', junit, renderJunitReport(report))
 }
+
+const writeReport = (option: string, file: string, text: string): void =>
+  writeFor(option, file, () => {
+    fs.mkdirSync(path.dirname(file), { recursive: true })
+    fs.writeFileSync(file, text)
+  })

@@ -35,7 +35,7 @@ export const addToList = (course: Course, keys: (string | number)[], name: strin
 /** Changes course.yaml, and keeps its comments. `edit` returns false to leave it as it is. */
 export function editCourseFile(course: Course, edit: (document: Document) => boolean): boolean {
   const file = path.join(course.folder, 'course.yaml')
-  const text = decodeText(fs.readFileSync(file))
+  const text = fs.existsSync(file) ? decodeText(fs.readFileSync(file)) : ''
   const document = parseDocument(text)
   if (!edit(document)) return false
   const written = document.toString({ flowCollectionPadding: false, lineWidth: 0 })

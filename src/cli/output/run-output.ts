@@ -6,9 +6,11 @@ import { describeEvent } from '../../views/reducers/describe.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { bad, dim, printLine, strong } from './print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { assertReplaceableFile } from '../../node/output/named-file.ts'
 
 /** `--log FILE`: writes a run's events, one JSON object per line. */
 export function openLog(file: string): Promise<WriteStream> {
+  assertReplaceableFile('--log', file)
   const stream = createWriteStream(file)
   return new Promise((resolve, reject) => {
     stream.on('open', () => resolve(stream))

@@ -17,7 +17,7 @@ export function addBuildCommand(program: Command, done: Done): void {
     .argument('[course]', 'the folder that holds lessons/', '.')
     .option(
       '--out <path>',
-      'where the result goes; an earlier one is replaced ' +
+      'where the result goes; the files of an earlier build are replaced ' +
         '(default: site, course.zip with --lms, or LESSON-PLATFORM with --autograder)',
     )
     .addOption(
@@ -46,7 +46,8 @@ export function addBuildCommand(program: Command, done: Done): void {
         .argParser((url, before: string[] = []) => [...before, url])
         .conflicts('lms'),
     )
-    .option('--no-solutions', 'for graded homework: leave out the solutions, and say what cannot be hidden')
+    .option('--solutions', 'let learners see the solutions, even if the course is for a class')
+    .option('--no-solutions', 'leave out the solutions, even if the course is for self-study')
     .option('--everything', 'include PostgreSQL, the runtime for models and the other parts that no lesson needs')
     .option('--local', 'for this machine only: faster, but visitors from elsewhere would download more')
     .option('--open', 'serve it on this machine and open it, until you press Ctrl-C')

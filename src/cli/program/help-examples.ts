@@ -104,7 +104,7 @@ export function buildHelpExamples(dir: string): Record<Topic, string[]> {
     build: [
       'npx faultline build --out my-site',
       'npx faultline build --local --open',
-      'npx faultline build --no-solutions --out my-site',
+      'npx faultline build --solutions --out my-site',
       'npx faultline build --lms scorm --out my-course.zip',
       'npx faultline build --lms scorm --hosted-at https://school.example/course/',
       `npx faultline build --autograder gradescope --lesson ${lesson}`,

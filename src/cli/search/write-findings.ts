@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import fs from 'node:fs'
 import path from 'node:path'
 import type { LabEvent } from '../../contract/events.ts'
 import { computeFileEdits, type Files } from '../../contract/files.ts'
@@ -11,41 +11,55 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { readLock } from '../../node/python-sources.ts'
 import type { Target } from './target.ts'
+import { writeOwnFiles, type Output } from '../../node/output/own-files.ts'
 
 /** A schedule with its file name, and the event that shows what it breaks, if known. */
 export interface NamedSchedule {
   name: string
   schedule: Schedule
   moment?: LinkMoment | null
+  /** The text of a pytest check that fails in the same way. */
+  check?: string | undefined
 }
 
-/** Writes a file that an option asks for, and returns its path. */
-export async function writeOutput(option: string, file: string, text: string): Promise<string> {
+/** Earlier findings stay. So does a check that the user has edited, because it is meant to become one of theirs. */
+const FINDINGS: Output = {
+  name: 'findings',
+  isKept: () => true,
+  isOptional: (name) => name.endsWith('.py'),
+  findUnlisted: (folder) =>
+    fs
+      .globSync('*.{json,link}', { cwd: folder })
+      .filter((name) => /^(#\/run\/|\{\s*"format": "faultline-schedule\/)/.test(readText(path.join(folder, name)))),
+}
+
+const readText = (file: string): string => (fs.statSync(file).isFile() ? fs.readFileSync(file, 'utf8') : '')
+
+/** Calls `write`, and explains a failure by the option that names the place. */
+export function writeFor<T>(option: string, place: string, write: () => T): T {
   try {
-    await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, text)
+    return write()
   } catch (error) {
-    throw new UsageError(`${option}: ${file} cannot be written: ${getErrorMessage(error)}`)
+    if (error instanceof UsageError) throw error
+    throw new UsageError(`${option}: ${place} cannot be written: ${getErrorMessage(error)}`)
   }
-  return file
 }
 
 /**
- * Writes the files of `--out`: each schedule as NAME.json. For a lesson, adds NAME.link, which opens the same run in
- * the course's page. Returns the paths of the files.
+ * Writes the files of `--out`: each schedule as NAME.json, and its check as test_NAME.py. For a lesson, adds NAME.link,
+ * which opens the same run in the course's page. Returns the paths of the files.
  */
 export async function writeOut(folder: string, found: NamedSchedule[], { lesson, files }: Target): Promise<string[]> {
+  if (found.length === 0) return []
   const sandbox = computeFilesDigest({ lock: await readLock() })
-  const written: string[] = []
-  const write = async (name: string, text: string): Promise<void> => {
-    written.push(await writeOutput('--out', path.join(folder, name), `${text}\n`))
-  }
-  for (const { name, schedule, moment = null } of found) {
-    await write(`${name}.json`, JSON.stringify(schedule, null, 1))
+  const texts: Record<string, string> = {}
+  for (const { name, schedule, moment = null, check } of found) {
+    texts[`${name}.json`] = `${JSON.stringify(schedule, null, 1)}\n`
     const link = lesson === null ? null : pageLinkOf(schedule, moment, lesson, files, sandbox)
-    if (link !== null) await write(`${name}.link`, link)
+    if (link !== null) texts[`${name}.link`] = `${link}\n`
+    if (check !== undefined) texts[`test_${name}.py`] = check
   }
-  return written
+  return writeFor('--out', folder, () => writeOwnFiles(folder, FINDINGS, texts)).map((name) => path.join(folder, name))
 }
 
 /** Returns the part of a link that follows the page's address; null if the run is too long for a link. */

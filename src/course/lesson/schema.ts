@@ -356,6 +356,14 @@ const shortCourseSchema = z.strictObject({
 const editionNumber = z.int().min(1, 'editions are numbered from 1')
 
 export const courseSchema = z.strictObject({
+  id: z
+    .string()
+    .regex(/^[a-z][a-z0-9-]*$/, 'an id has only small letters, digits and hyphens, and begins with a letter')
+    .optional()
+    .describe(
+      "The name under which learners' work is stored on a learning platform. The first build for a platform adds it. " +
+        'Change it only in a copy that is to be another course',
+    ),
   title: text.optional().describe('The course\'s name, such as "Distributed systems, autumn term"'),
   summary: text.optional().describe('What the course is about, in one or two sentences for its first page'),
   colour: z
@@ -373,7 +381,8 @@ export const courseSchema = z.strictObject({
     .enum(AUDIENCES)
     .optional()
     .describe(
-      'With `class`, the page tells learners what to submit to their instructor. With `self-study`, it mentions none. ' +
+      'With `class`, the page tells learners what to submit to their instructor, and `build` leaves out the solutions. ' +
+        'With `self-study`, the page mentions no instructor. ' +
         'By default `class` if the course has a `title`',
     ),
   guards: z

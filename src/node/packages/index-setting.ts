@@ -14,23 +14,27 @@ export interface IndexSetting {
 
 const VARIABLE = 'FAULTLINE_PACKAGE_INDEX'
 const CHANGE = `To change that, set ${VARIABLE} to the address of an index, or to "off".`
-const none = (why: string): IndexSetting => ({ url: null, note: `Projects cannot install packages: ${why}. ${CHANGE}` })
+const PYPI: IndexSetting = { url: 'https://pypi.org/simple/', note: `Projects install packages from PyPI. ${CHANGE}` }
 
-/** Returns the index that FAULTLINE_PACKAGE_INDEX names, or else the one that this machine's pip uses. */
-export async function indexSetting(env: NodeJS.ProcessEnv = process.env): Promise<IndexSetting> {
+/** [PG17] Returns the index for a site that is written to disk. pip's own may be private, or have a token in its path. */
+export const indexSetting = (env: NodeJS.ProcessEnv = process.env): IndexSetting => chosenIndex(env) ?? PYPI
+
+/** Returns the text of the setting for a page that is served only to this machine, which can use the same index as pip. */
+export async function localIndexSetting(env: NodeJS.ProcessEnv = process.env): Promise<string> {
+  return serializeIndexSetting(chosenIndex(env) ?? { url: indexAddress((await indexOfPip(env)) ?? '') })
+}
+
+function chosenIndex(env: NodeJS.ProcessEnv): IndexSetting | undefined {
   const chosen = env[VARIABLE]?.trim() ?? ''
+  if (chosen === '') return undefined
   if (chosen.toLowerCase() === 'off')
     return { url: null, note: 'Projects cannot install packages: that is switched off.' }
-  const written = chosen || (await indexOfPip(env))
-  if (written === null) return none('pip is missing, or uses no index')
-  const url = indexAddress(written)
-  if (url === null && chosen !== '')
-    throw new UsageError(`${VARIABLE} must be the http or https address of a package index, or "off".`)
-  if (url === null) return none("pip's index is not on the web")
-  const { username, password, search } = new URL(written)
+  const url = indexAddress(chosen)
+  if (url === null) throw new UsageError(`${VARIABLE} must be the http or https address of a package index, or "off".`)
+  const { username, password, search } = new URL(chosen)
   const login =
     username + password + search === '' ? '' : ' Its credentials were left out, so it must work without them.'
-  return { url, note: `Projects install packages from ${url}, which every visitor can see.${login} ${CHANGE}` }
+  return { url, note: `Projects install packages from ${url}, which every visitor can see.${login}` }
 }
 
 /** pip's help shows the value in effect, whether it is from the environment, a configuration file or pip itself. */
@@ -52,7 +56,7 @@ async function indexOfPip(env: NodeJS.ProcessEnv): Promise<string | null> {
   return /--index-url <url>[^(]*\(default:?\s+(\S+?)\)\.?\s/.exec(help.output)?.[1] ?? null
 }
 
-export const serializeIndexSetting = ({ url }: IndexSetting): string => `${JSON.stringify({ url })}\n`
+export const serializeIndexSetting = ({ url }: Pick<IndexSetting, 'url'>): string => `${JSON.stringify({ url })}\n`
 
 export const writeIndexSetting = (site: string, setting: IndexSetting): void =>
   writeAtomic(path.join(site, INDEX_SETTING), serializeIndexSetting(setting))

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PuzzleOffer } from '../../contract/review.ts'
-import type { Audience } from '../../contract/lesson.ts'
+import { isForClass, type Audience } from '../../contract/lesson.ts'
 import type {
   Folder,
   Glossary,
@@ -164,7 +164,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
   return {
     title: course.title ?? '',
     summary: course.summary ?? '',
-    isForClass: course.audience ? course.audience === 'class' : Boolean(course.title),
+    isForClass: isForClass(course),
     // [D26] A school or a learning platform grades every lesson, so nobody tests out there.
     cards: ports.school || ports.platform ? course.cards.map(({ testsOut: _testsOut, ...card }) => card) : course.cards,
     host: ports.host ?? null,

@@ -2,14 +2,15 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { unzipSync, zipSync, type Zippable } from 'fflate'
-import { megabytes, replaceFolder, writeAtomic } from '../../node/system/files.ts'
+import { listFiles, megabytes, writeAtomic } from '../../node/system/files.ts'
 import { toFileBytes, type Files } from '../../contract/files.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { inFolder, writeFiles } from './folders.ts'
+import { inFolder } from './folders.ts'
 import type { GraderPackage } from './grader-package.ts'
 import { MANIFEST, type Manifest } from './manifest.ts'
 import type { Platform } from './platforms.ts'
 import { script, sharedScripts } from './scripts.ts'
+import { listOwnFiles, writeOwnFiles, type Output } from '../../node/output/own-files.ts'
 
 export interface Parts {
   manifest: Manifest
@@ -25,6 +26,8 @@ export interface Parts {
 export const TEMPLATE = 'template'
 export const BUNDLE = 'autograder'
 const IN_REPOSITORY = `${TEMPLATE}/.github/faultline`
+
+const AUTOGRADER: Output = { name: 'autograder', findUnlisted }
 
 /** MAX_FETCH_BYTES in Classroom 50's runner.py: it refuses a larger autograder. */
 const MAX_BUNDLE_BYTES = 10 * 1024 * 1024
@@ -48,10 +51,11 @@ export function writeAutograder({ manifest, ...parts }: Parts, out: string): voi
           [`${TEMPLATE}/.github/workflows/faultline.yml`]: script('workflow.yml'),
         }
       : inFolder(BUNDLE, withinLimit({ ...committed, 'autograder.py': script('autograder.py') }))
-  const next = `${out}.${process.pid}.tmp`
-  writeFiles(next, { ...inFolder(TEMPLATE, parts.starter), ...own })
-  fs.writeFileSync(path.join(next, parts.grader.name), parts.grader.bytes)
-  replaceFolder(next, out)
+  const all = Object.entries({ ...inFolder(TEMPLATE, parts.starter), ...own })
+  writeOwnFiles(out, AUTOGRADER, {
+    ...Object.fromEntries(all.map(([name, content]) => [name, toFileBytes(content)])),
+    [parts.grader.name]: parts.grader.bytes,
+  })
 }
 
 function gradescopeZip(files: Files, grader: GraderPackage): Uint8Array {
@@ -79,7 +83,7 @@ function withinLimit(files: Files): Files {
 export function assertReplaceableOutput(platform: Platform, out: string): void {
   const found = fs.statSync(out, { throwIfNoEntry: false })
   if (!found) return
-  if (platform === 'gradescope' ? found.isFile() && isOurZip(out) : found.isDirectory() && isOurFolder(out)) return
+  if (platform === 'gradescope' ? found.isFile() && isOurZip(out) : found.isDirectory() && isUsableFolder(out)) return
   throw new UsageError(
     `${out} exists and holds something other than a built autograder, so it was not replaced. ` +
       'Choose another name with --out.',
@@ -94,14 +98,22 @@ function isOurZip(file: string): boolean {
   }
 }
 
-function isOurFolder(folder: string): boolean {
-  const names = fs.readdirSync(folder).filter((name) => name !== '.DS_Store')
-  const has = (name: string): boolean => fs.existsSync(path.join(folder, name))
-  // The instructor may have made the template a repository, whose history must not be lost.
-  return (
-    names.length === 0 ||
-    (names.every((name) => name === TEMPLATE || name === BUNDLE || /^faultline-\w+\.tgz$/.test(name)) &&
-      [IN_REPOSITORY, BUNDLE].some((place) => has(`${place}/${MANIFEST}`)) &&
-      !has(`${TEMPLATE}/.git`))
+const isUsableFolder = (folder: string): boolean =>
+  fs.readdirSync(folder).every((name) => name.startsWith('.')) ||
+  hasAutograder(folder) ||
+  listOwnFiles(folder, AUTOGRADER).length > 0
+
+const hasAutograder = (folder: string): boolean =>
+  [IN_REPOSITORY, BUNDLE].some((place) => fs.existsSync(path.join(folder, place, MANIFEST)))
+
+function findUnlisted(folder: string, wanted: readonly string[]): string[] {
+  if (!hasAutograder(folder)) return []
+  // Once the instructor has made the template a repository, they may have edited its starter.
+  const isRepository = fs.existsSync(path.join(folder, TEMPLATE, '.git'))
+  return listFiles(folder, (name) => path.basename(name) === '.git').filter(
+    (name) =>
+      [IN_REPOSITORY, BUNDLE].some((place) => name.startsWith(`${place}/`)) ||
+      /^faultline-\w+\.tgz$/.test(name) ||
+      (wanted.includes(name) && (!isRepository || name.startsWith(`${TEMPLATE}/.github/`))),
   )
 }

@@ -21,12 +21,13 @@ export interface Outline extends Entry {
   parts: OutlinePart[]
 }
 
-/** A course is identified by its title, or by its lessons if it has none. */
+/** [K40] A course without an id is identified by its title, or by its lessons if it has none. */
 export function buildCourseOutline({
+  id,
   look: { title, summary },
   inPage: { cards },
-}: Pick<SiteCourse, 'look' | 'inPage'>): Outline {
-  const name = nameOf('course', title ?? cards.map(({ id }) => id).join())
+}: Pick<SiteCourse, 'id' | 'look' | 'inPage'>): Outline {
+  const name = id ?? nameOf('course', title ?? cards.map((card) => card.id).join())
   const parts = [...Map.groupBy(cards, ({ part }) => part.id).values()].map((its): OutlinePart => ({
     name: nameOf('part', its[0]!.part.id),
     title: its[0]!.part.title,

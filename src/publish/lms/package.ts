@@ -52,12 +52,15 @@ export function assertReplaceablePackage(file: string): void {
   )
 }
 
-/** Returns the identifiers of the SCOs in a package; none if there is no such file, or if it is for cmi5. */
-export function scosOfPackage(file: string): string[] {
-  if (!fs.existsSync(file)) return []
-  const manifest = unzipSync(fs.readFileSync(file), { filter: ({ name }) => name === MANIFEST.scorm })[MANIFEST.scorm]
-  return manifest === undefined ? [] : extractScoIds(strFromU8(manifest))
+/** Returns the text of a file in a package; '' if either is missing. */
+export function readFromPackage(file: string, wanted: string): string {
+  if (!fs.existsSync(file)) return ''
+  const found = unzipSync(fs.readFileSync(file), { filter: ({ name }) => name === wanted })[wanted]
+  return found === undefined ? '' : strFromU8(found)
 }
+
+/** Returns the identifiers of the SCOs in a package; none if there is no such file, or if it is for cmi5. */
+export const scosOfPackage = (file: string): string[] => extractScoIds(readFromPackage(file, MANIFEST.scorm))
 
 function namesIn(zip: Uint8Array): string[] {
   const names: string[] = []

@@ -2,14 +2,9 @@
 import { plural } from '../../lib/plural.ts'
 import { isPerLesson } from './scorm.ts'
 
-const SOLUTIONS = 'Learners can open the solutions. If the score counts, build with --no-solutions.'
-
-export const formatScormAdvice = (scos: readonly string[], hasSolutions = false): string =>
-  [adviceOnLayout(scos), ...(hasSolutions ? [SOLUTIONS] : [])].join('\n')
-
 const ROOM = `Moodle's default frame is too small for a lab. Under "Appearance", set "Display package" to "New window"`
 
-function adviceOnLayout(scos: readonly string[]): string {
+export function formatScormAdvice(scos: readonly string[]): string {
   if (!isPerLesson(scos)) {
     return `The platform gets one score for the course: the share of all points.
 Moodle's default grade settings are right for it.
@@ -27,24 +22,21 @@ Do not upload it over a package that was built as one SCO: Moodle would delete y
 }
 
 /**
- * Moodle deletes the results of every SCO that a newer package lacks (scorm_parse_scorm in
+ * Returns the rest of a sentence about the earlier package. Moodle deletes the results of every SCO that a newer package lacks (scorm_parse_scorm in
  * mod/scorm/datamodels/scormlib.php).
  */
 export function describeLostScos(before: readonly string[], scos: readonly string[]): string | null {
   const lost = before.filter((sco) => !scos.includes(sco))
   if (lost.length === 0) return null
-  const danger = 'If learners have used it, uploading the new one in its place deletes'
+  const danger = 'Uploading the new package in its place would delete'
   if (isPerLesson(before) !== isPerLesson(scos)) {
     const [layout, flag] = isPerLesson(before)
       ? ['a SCO for each lesson', 'with']
       : ['one SCO for the course', 'without']
-    return (
-      `the package that this build replaced had ${layout}. ${danger} all their results. ` +
-      `Build again ${flag} --per-lesson, or add the new package as a new activity.`
-    )
+    return `has ${layout}. ${danger} all of your learners' results. Build ${flag} --per-lesson.`
   }
   return (
-    `the package that this build replaced had ${plural(lost.length, 'lesson')} that this one lacks: ${lost.join(', ')}. ` +
-    `${danger} their results there. A lesson is identified by its folder, so keep the folder's name.`
+    `has ${plural(lost.length, 'lesson')} that the course now lacks: ${lost.join(', ')}. ` +
+    `${danger} your learners' results there. A lesson is identified by its folder, so keep the folder's name.`
   )
 }

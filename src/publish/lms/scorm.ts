@@ -45,6 +45,10 @@ ${[...(perLesson ? parts.flatMap(({ lessons }) => lessons.map(resourceOf)) : [])
 export const extractScoIds = (manifest: string): string[] =>
   Array.from(manifest.matchAll(/<item identifier="([^"]+)" identifierref=/g), ([, identifier]) => identifier!)
 
+/** Returns the identifiers of the SCOs that `imsManifest` writes. */
+export const listScos = (outline: Outline, perLesson: boolean): string[] =>
+  extractScoIds(imsManifest(outline, [], perLesson))
+
 export const isPerLesson = (scos: readonly string[]): boolean => !scos.includes(COURSE)
 
 const itemOfPart = ({ name, title, lessons }: OutlinePart): string => `      <item identifier="${name}">

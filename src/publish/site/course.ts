@@ -29,6 +29,8 @@ import { worldScript } from './world-script.ts'
 
 /** A course in the form of the page: the data for its index.html, and the files beside it. */
 export interface SiteCourse {
+  /** Its permanent name on learning platforms, if it has been given one. */
+  id: string | undefined
   look: CourseBranding
   /** The lessons that the site has, with their solutions even if it has none. */
   lessons: Lesson[]
@@ -107,6 +109,7 @@ export async function siteCourse(
   // An author's preview is reloaded when this changes, which an edit of a mutant must not cause.
   const version = sha256(JSON.stringify([inPage, course, some ? null : versions])).slice(0, 12)
   return {
+    id: course.id,
     look: course,
     lessons: whole.map(({ lesson }) => lesson),
     files,

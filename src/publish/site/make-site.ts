@@ -34,7 +34,8 @@ export async function makeSite(
   finish: (folder: string) => void,
 ): Promise<void> {
   const { page, image } = await pageForAnyCourse()
-  const next = `${out}.next`
+  // A name that no user would choose, and the same each time, so that a killed build's folder is cleared away.
+  const next = path.join(path.dirname(out), `.${path.basename(out)}.faultline-next`)
   fs.rmSync(next, { recursive: true, force: true })
   const progress = new Progress('Site')
   try {

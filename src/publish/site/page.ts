@@ -71,6 +71,10 @@ function withPlatform(page: string, platform?: { kind: string; course: string; o
   return replaceOrThrow(page, /<\/head>/, `${tag}</head>`)
 }
 
+/** Returns the course's name in a page that `withPlatform` has made. */
+export const readPlatformCourse = (page: string): string | undefined =>
+  /<meta name="learning-platform"[^>]* data-course="([^"]+)"/.exec(page)?.[1]
+
 function manifest(text: string, { title, summary }: CourseBranding): string {
   const name = title === undefined ? {} : { name: title, short_name: title }
   return JSON.stringify(

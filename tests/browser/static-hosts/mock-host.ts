@@ -3,6 +3,7 @@ import type { ServerResponse } from 'node:http'
 import path from 'node:path'
 import { getMimeType } from 'hono/utils/mime'
 import { serve, type RunningServer } from '../../../src/publish/site/serve.ts'
+import { OWN_FILES } from '../../../src/node/output/own-files.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { followRecipe } from './recipes.ts'
 import type { HostRules } from './rules.ts'
@@ -55,8 +56,8 @@ function send(response: ServerResponse, status: number, file?: string): void {
   response.end(file && response.req.method !== 'HEAD' ? fs.readFileSync(file) : undefined)
 }
 
-/** Returns the files of a site that a host leaves out. .nojekyll is meant only for the host. */
+/** Returns the files of a site that a host leaves out. No browser needs .nojekyll or the list of files. */
 export function unpublished(rules: HostRules, root: string): string[] {
   const published = upload(rules, root)
-  return listFiles(root).filter((name) => !published.has(name) && name !== '.nojekyll')
+  return listFiles(root).filter((name) => !published.has(name) && name !== '.nojekyll' && name !== OWN_FILES)
 }

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -15,6 +15,7 @@ import { NODE, script } from '../../../src/publish/autograder/scripts.ts'
 import { timeLimit } from '../../../src/publish/autograder/time-limit.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
+import { OWN_FILES } from '../../../src/node/output/own-files.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { linter, readConfig } from '../../../tools/testing/lint-python.ts'
@@ -86,8 +87,21 @@ describe('the files of an autograder', () => {
     }
     expect(() => assertReplaceableOutput('gradescope', path.join(dir, 'notes.zip'))).toThrow(/not replaced/)
     expect(() => assertReplaceableOutput('github', path.join(dir, 'lessons'))).toThrow(/not replaced/)
-    mkdirSync(path.join(dir, 'github/template/.git'))
-    expect(() => assertReplaceableOutput('github', path.join(dir, 'github'))).toThrow(/not replaced/)
+  })
+
+  it.each(['this release', 'release 1.1'])("[CM1] keep the instructor's own in a folder of %s", async (by) => {
+    const dir = at(course(lesson()))
+    const out = await write(dir, 'github', { old: '' })
+    if (by === 'release 1.1') rmSync(path.join(out, OWN_FILES))
+    mkdirSync(path.join(out, 'template/.git'))
+    const mine = ['template/.git/HEAD', 'template/NOTES.md']
+    for (const name of mine) writeFileSync(path.join(out, name), 'mine')
+    assertReplaceableOutput('github', out)
+    await write(dir, 'github')
+    expect(listFiles(out)).toEqual(expect.arrayContaining(mine))
+    expect(listFiles(out)).not.toContain('template/.github/faultline/old')
+    writeFileSync(path.join(out, 'template/greeter/main.py'), 'mine')
+    await expect(write(dir, 'github')).rejects.toThrow('main.py')
   })
 })
 

@@ -169,7 +169,7 @@ describe('[K9] a package for a learning platform', () => {
     ])
   })
 
-  it('[K10] keeps the SCOs of earlier packages with --per-lesson, and warns where an upload would delete results', async () => {
+  it('[K10] keeps the SCOs of earlier packages with --per-lesson, and notices where an upload would delete results', async () => {
     const scosOf = async (perLesson: boolean, yaml?: string) =>
       extractScoIds((await packed('scorm', yaml, { perLesson })).text('imsmanifest.xml'))
     const [whole, lessons] = [await scosOf(false), await scosOf(true)]
@@ -182,14 +182,13 @@ describe('[K9] a package for a learning platform', () => {
       describeLostScos(lessons.slice(1), lessons),
     ]).toEqual([null, null, null])
     expect(describeLostScos(lessons, whole)).toMatch(
-      /had a SCO for each lesson.*deletes all their results.*with --per-lesson/,
+      /has a SCO for each lesson.*delete all of your learners' results.*with --per-lesson/,
     )
-    expect(describeLostScos(whole, lessons)).toMatch(/had one SCO for the course.*without --per-lesson/)
-    expect(describeLostScos(lessons, lessons.slice(1))).toContain(`1 lesson that this one lacks: ${lessons[0]}`)
+    expect(describeLostScos(whole, lessons)).toMatch(/has one SCO for the course.*without --per-lesson/)
+    expect(describeLostScos(lessons, lessons.slice(1))).toContain(`1 lesson that the course now lacks: ${lessons[0]}`)
     expect(formatScormAdvice(whole)).toContain('build with --per-lesson')
     expect(formatScormAdvice(lessons)).toContain('"Learning objects"')
     for (const scos of [whole, lessons]) expect(formatScormAdvice(scos)).toMatch(/"New window"[^]*"Height" to 100%/)
-    expect([true, false].map((has) => formatScormAdvice(whole, has).includes('--no-solutions'))).toEqual([true, false])
     const refused = await faultline(at(COURSE), 'build', '--per-lesson')
     expect([refused.code, refused.stderr]).toEqual([2, expect.stringContaining('--per-lesson needs --lms scorm')])
   })
