@@ -31,6 +31,12 @@ describe.for(['embedded', 'server'] as const)('on the %s database', (database) =
     expect(pointsIn(await expectUndoable(['PUT', '/groups', { groups }]))).toEqual([['One', full, 4]])
   })
 
+  it('[SC144] [SC145] [SC120] unticking Group work lists who loses what, and can be undone', async () => {
+    const { full, expectUndoable } = await pairedClass()
+    const lessons = { [LESSON]: { isGroupWork: false } }
+    expect(pointsIn(await expectUndoable(['PUT', '/scheme', { lessons }]))).toEqual([['One', full, 4]])
+  })
+
   it('[SC145] [SC153] keeping a lesson’s groups, and replacing them, can be undone', async () => {
     const { one, full, expectUndoable } = await pairedClass()
     expect(pointsIn(await expectUndoable(['PUT', '/groups', { groups: { [one.id]: null }, lessons: [] }]))).toEqual([])
