@@ -34,6 +34,15 @@ const { origin, stoppedAt, inClass, gradebook, exam, responses } = releasedJson<
   responses: { who: keyof typeof people; address: string; body: object }[]
 }>('school/expected.json')
 
+/** [SC174] Nobody had chosen a limit for the exam. */
+const withOneAttempt = (body: object): object =>
+  JSON.parse(JSON.stringify(body), (key, value: Record<string, unknown> | null) => {
+    if (key === exam.lesson && value?.['attempts'] === null) return { ...value, attempts: 1 }
+    return value?.['lesson'] === exam.lesson && value['attemptsAllowed'] === null
+      ? { ...value, attemptsAllowed: 1 }
+      : value
+  }) as object
+
 const unpack = (data: string): Promise<void> =>
   pipeline(fs.createReadStream(released('school/data.tar.br')), createBrotliDecompress(), unpackTar(data))
 
@@ -62,7 +71,7 @@ describe.each([
     expect(test.change).toMatchObject({ before: null, lessons: [], grades: [] })
     expect(test.report).toBe('')
     for (const { who, address, body } of responses)
-      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(body)
+      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(withOneAttempt(body))
     // The heading has the title of a built-in lesson, which may change.
     const rowsOf = (csv: string): string[] => csv.split('\n').slice(1)
     const exported = await test.send(people.owner, 'GET', `${inClass}/gradebook.csv`)
@@ -105,6 +114,7 @@ describe.each([
     }
     expect(await test.json(people.one, 'POST', `${exam.address}/news`, news)).toMatchObject({ isOver: true })
 
+    await test.json(people.owner, 'PUT', `${inClass}/scheme`, { lessons: { [exam.lesson]: { release: 'at-once' } } })
     onTestFinished(await startGrading(test.school, { jobs: 1, seconds: 300 }))
     const graded = async () =>
       (await test.json<LessonStanding[]>(people.one, 'GET', `${inClass}/standings`)).find(
