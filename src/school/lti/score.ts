@@ -4,7 +4,7 @@ import { roundPoints } from '../../grading/best-attempt.ts'
 import { plural } from '../../lib/plural.ts'
 import { endOfDeadline, isHeld, withoutHeldResult } from '../grades/release.ts'
 import type { ExplainedStanding } from '../grades/standings.ts'
-import { awaitsMarks } from '../grades/totals.ts'
+import { isPending } from '../grades/totals.ts'
 
 export interface Figure {
   scoreGiven: number
@@ -39,7 +39,7 @@ export function standingToScore({ standing: whole, facts }: ExplainedStanding, n
     comment: [reasonOf(standing), standing.comment].filter((text) => text !== '').join('\n\n'),
     changesAt: isWithheld ? nextDeadline([standing], now) : null,
   }
-  if (points !== null && pointsMax > 0 && !awaitsMarks(standing)) {
+  if (points !== null && pointsMax > 0 && !isPending(standing)) {
     const figure = { scoreGiven: points, scoreMaximum: pointsMax }
     return { ...common, figure, progress: 'FullyGraded', handedIn: handedIn === null ? null : new Date(handedIn) }
   }
@@ -66,7 +66,7 @@ function reasonOf(standing: LessonStanding): string {
   const { isExcused, isOverridden, isLate, daysLate, bonus, marks, pointsMax } = standing
   if (isExcused) return 'You are excused from this lesson.'
   if (isOverridden) return 'An instructor has set this grade.'
-  if (!isLate || standing.points === null || standing.earned === null || awaitsMarks(standing)) return ''
+  if (!isLate || standing.points === null || standing.earned === null || isPending(standing)) return ''
   const [earned, points] = [roundPoints(standing.earned + (marks?.points ?? 0)), roundPoints(standing.points - bonus)]
   if (points >= earned) return ''
   const lateness = daysLate === 0 ? 'counts as late' : `was ${plural(daysLate, 'day')} late`

@@ -52,6 +52,10 @@ export const REGRESSIONS: Record<string, Term> = {
     handIn('a', 3, { mishap: 'stall' }),
   ]),
   'a late pass survives better work that was on time': term([handIn('b', 2), pass(3), handIn('b', 3)], 'poorer'),
+  'a platform gets no bonus as the whole grade while the work waits': term([
+    handIn('c', 3, { waits: true }),
+    act('bonus', 'c', { points: 1.5 }),
+  ]),
   '[SC113] a late joiner loses nothing by work that they were excused from': term([
     handIn('c', 3),
     act('accommodation', 'a', { extraDays: 0, excusedUntil: 0 }),
