@@ -9,7 +9,7 @@ import { Play, unlessRefused } from './play.ts'
 import { askForAllWork } from './privacy.ts'
 import { isAction, type Event, type Step, type Term } from './steps.ts'
 import type { Tally } from './tally.ts'
-import { areRelated, compareWithTwin, listTwinSteps } from './twin.ts'
+import { areRelated, compareWithTwin, lasts, listTwinSteps } from './twin.ts'
 
 async function checkEvent(play: Play, event: Event, tally: Tally): Promise<void> {
   const act = () => happen(play, event)
@@ -42,7 +42,11 @@ async function playOriginal(campus: Campus, { steps }: Term, tally: Tally): Prom
 
 async function playTwin(campus: Campus, term: Term): Promise<Play> {
   const play = new Play(campus, true)
-  const act = async (step: Step) => (isAction(step) ? take(play, await prepare(play, step)) : happen(play, step))
+  async function act(step: Step): Promise<void> {
+    if (!isAction(step)) return happen(play, step)
+    const request = await prepare(play, step)
+    if (lasts(step)) await take(play, request)
+  }
   await play.begin()
   for (const [place, step] of listTwinSteps(term)) {
     play.step = place

@@ -1,4 +1,5 @@
 import { unlessRefused, type Play } from './play.ts'
+import { PERSONAL_DATA } from './secrets.ts'
 import { LEARNERS, type Who } from './steps.ts'
 import type { Tally } from './tally.ts'
 
@@ -11,7 +12,7 @@ export async function askForAllWork(play: Play, tally: Tally): Promise<void> {
     const [path, hidden] = [play.pathOf(who), secrets.listHiddenFrom(who)]
     if (hidden.length === 0) continue
     const addresses = [
-      '/api/account/data',
+      PERSONAL_DATA,
       ...secrets.lessons.flatMap((id) => [`${path}/feedback/${id}`, `/api/account/submissions/${id}`]),
       ...hidden.slice(-1).map((marker) => `${path}/submissions/${secrets.ids.get(marker)![0]}`),
     ]

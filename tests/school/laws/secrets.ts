@@ -10,6 +10,8 @@ export type Fact =
   | { kind: 'copy'; from: string; to: string }
   | { kind: 'leaving'; who: Who; mayReturn: boolean }
 
+export const PERSONAL_DATA = '/api/account/data'
+
 type Group = { section: string; name: string }
 
 /** Who may read each hand-in. Where the school chooses the lessons of a change of groups, it allows either choice. */
@@ -92,7 +94,9 @@ export class Secrets {
   }
 
   expectOnlyTheirs(who: Who, text: string, where: string): void {
-    const isIn = (marker: string): boolean => [marker, ...this.ids.get(marker)!].some((sign) => text.includes(sign))
+    // Their personal data records which grade they saw last, by the id of work that was theirs to read at the time.
+    const signsOf = (marker: string): string[] => [marker, ...(where === PERSONAL_DATA ? [] : this.ids.get(marker)!)]
+    const isIn = (marker: string): boolean => signsOf(marker).some((sign) => text.includes(sign))
     const found = this.listHiddenFrom(who).filter(isIn)
     expect(found, `[SC162] the work of others that Learner ${who} gets from ${where}`).toEqual([])
     this.hasShared ||= this.facts.some((fact) => fact.kind === 'work' && fact.who !== who && isIn(fact.marker))

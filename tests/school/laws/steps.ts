@@ -109,7 +109,7 @@ const EVENTS: Deck<Events> = {
     { quality, mishap: often(['none', 9], ['repeat', 1], ['stall', 2], ['broken', 1]), waits: seldom },
   ],
   'sit exam': [2, exam, { quality, waits: seldom }],
-  'ask for certificates': [2, exam, {}],
+  'ask for certificates': [4, exam, {}],
   return: [3, exam, {}],
   'grader works': [3, exam, {}],
   'time passes': [12, exam, { days: fc.constantFrom(1, 2) }],
@@ -145,13 +145,13 @@ const ACTIONS: Deck<Actions> = {
   excuse: [1, anyLesson, { excused: often([true, 3], [false, 1]) }],
   'extra attempt': [2, anyLesson, { countsEarlierWork: fc.boolean() }],
   override: [2, anyLesson, { share: fc.constantFrom(0.5, 0, 1, null) }],
-  'raise grade': [4, anyLesson, { share: fc.constantFrom(0.5, 0.1, 1) }],
+  'raise grade': [6, anyLesson, { share: fc.constantFrom(0.5, 0.1, 1) }],
   bonus: [2, anyLesson, { points: fc.constantFrom(1.5, 4, 0) }],
   accommodation: [2, exam, { extraDays: fc.constantFrom(0, 1, 3), excusedUntil: day }],
   rubric: [2, homework, { pointsMax: often([6, 3], [4, 2], [null, 1]), startsFull: seldom }],
-  'raise item': [2, homework, { item: fc.nat(2) }],
+  'raise item': [3, homework, { item: fc.nat(2) }],
   mark: [4, homework, { items: fc.subarray([0, 1, 2]), adjustment: fc.constantFrom(0, 0.5) }],
-  'raise mark': [3, homework, {}],
+  'raise mark': [4, homework, {}],
   groups: [
     5,
     exam,
@@ -160,7 +160,7 @@ const ACTIONS: Deck<Actions> = {
       isForAll: fc.boolean(),
     },
   ],
-  move: [4, exam, {}],
+  move: [6, exam, {}],
   remove: [2, exam, {}],
   withdraw: [2, homework, { countsFor: fc.constantFrom(...COUNTS_FOR, null) }],
   regrade: [3, anyLesson, {}],
@@ -180,18 +180,18 @@ function draw(kind: Step['kind'], more: object = {}): fc.Arbitrary<Step> {
 }
 
 const anyStep = fc.oneof(...KINDS.map((kind) => ({ weight: DECK[kind][0], arbitrary: draw(kind) })))
-/** `freq`: it is left out once in so many times. */
-const mostly = (step: fc.Arbitrary<Step>, freq: number) => fc.option(step, { freq })
 const stays = { fate: fc.constant('taken') }
+const [handIn, rubric] = [draw('hand in'), draw('rubric', { ...stays, pointsMax: fc.constant(6) })]
 
 /** Features meet only if steps concern the same learner and lesson. So most steps of a scene follow up its first hand-in. */
 const scene = record({
   who,
   lesson: anyLesson,
-  opening: fc.tuple(
-    mostly(draw('rubric', { ...stays, pointsMax: fc.constant(6) }), 2),
-    mostly(draw('hand in'), 8),
-    mostly(draw('mark'), 2),
+  opening: fc.oneof(
+    { weight: 1, arbitrary: fc.tuple() },
+    { weight: 5, arbitrary: fc.tuple(handIn) },
+    { weight: 1, arbitrary: fc.tuple(rubric, handIn) },
+    { weight: 4, arbitrary: fc.tuple(rubric, handIn, draw('mark', stays)) },
   ),
   rest: fc.array(fc.tuple(anyStep, seldom), { maxLength: 9, size: 'max' }),
 }).map(({ opening, rest, ...focus }) => {
@@ -200,10 +200,7 @@ const scene = record({
     if (focus.lesson !== 'exam' || DECK[step.kind][1] === anyLesson) return [{ ...step, ...focus }]
     return step.kind === 'hand in' ? [{ kind: 'sit exam', ...focus, quality: step.quality, waits: step.waits }] : []
   }
-  return [
-    ...opening.flatMap((step) => (step ? follow(step) : [])),
-    ...rest.flatMap(([step, isElsewhere]) => (isElsewhere ? [step] : follow(step))),
-  ]
+  return [...opening.flatMap(follow), ...rest.flatMap(([step, isElsewhere]) => (isElsewhere ? [step] : follow(step)))]
 })
 
 const firstGroups = draw('groups', { ...stays, groups: record({ One: group, Two: group, Three: group, Four: group }) })
@@ -219,7 +216,10 @@ function limitWaiting(steps: Step[]): Step[] {
 
 export const anyTerm: fc.Arbitrary<Term> = record({
   steps: fc
-    .tuple(mostly(firstGroups, 6), fc.array(fc.option(scene, { freq: 30 }), { minLength: 3, maxLength: 3 }))
+    .tuple(
+      fc.option(firstGroups, { freq: 6 }),
+      fc.array(fc.option(scene, { freq: 30 }), { minLength: 3, maxLength: 3 }),
+    )
     .map(([groups, scenes]) => limitWaiting([groups, ...scenes.flat()].filter((step) => step !== null))),
   twin: record({ work: often(['same', 1], ['poorer', 2], ['skipped', 2]), from: fc.nat(9) }),
 })

@@ -98,8 +98,11 @@ function findWorseWork({ steps, twin }: Term): Numbered | undefined {
   return twin.work === 'same' ? undefined : works[twin.from % works.length]
 }
 
+export const lasts = (step: Step): boolean => !isAction(step) || step.fate.endsWith('taken')
+
+/** Merely preparing a move opens the other section, and preparing a regrade gives results that the school reuses. */
 export function listTwinSteps(term: Term): Numbered[] {
-  const lasting = [...term.steps.entries()].filter(([, step]) => !isAction(step) || step.fate.endsWith('taken'))
+  const lasting = [...term.steps.entries()].filter(([, step]) => lasts(step) || ['move', 'regrade'].includes(step.kind))
   return reorder(lasting).flatMap((one) => worsen(one, term))
 }
 
