@@ -122,16 +122,18 @@ export async function perform<Own extends OfStaff>(
   // Whom a name in grading.yaml means depends on all the others in the class.
   if (users && [...school.syllabus.values()].some(({ named }) => named.length > 0)) return forEverybody()
   for (const id of users ? [] : classIds) await warmFacts(school.db, id)
+  let committed: readonly [Effect, Db]
   try {
-    const [effect, db] = await school.db
-      .transaction()
-      .execute(async (trx) => [await attempt(call, trx, steps, plan), trx] as const)
-    for (const id of users ? [] : classIds) cachedFacts.takeBack(school.db, db, id)
-    for (const class_id of classIds) await grantExtraTime(school, { class_id })
-    return effect
+    committed = await school.db.transaction().execute(async (db) => [await attempt(call, db, steps, plan), db] as const)
   } catch (error) {
     if (error instanceof Rollback) return error.effect ?? forEverybody()
     if ((error as { code?: string }).code !== DEADLOCK || retries === 0) throw error
     return perform(call, steps, plan, retries - 1)
   }
+  const [effect, transaction] = committed
+  for (const class_id of classIds) {
+    if (users === undefined) cachedFacts.takeBack(school.db, transaction, class_id)
+    await grantExtraTime(school, { class_id })
+  }
+  return effect
 }
