@@ -31,7 +31,7 @@ type Pair = readonly [SyllabusEntry, SyllabusEntry]
 export const changesGroupWork = ([old, next]: Pair): boolean => !old.scheme?.isGroupWork !== !next.scheme?.isGroupWork
 
 /** [SC8] Returns the grades of a class that change if each first entry is replaced by the second. `between` is the rest of that change. */
-export async function computeGradeChanges(
+async function computeGradeChanges(
   db: Db,
   classId: string,
   pairs: readonly Pair[],

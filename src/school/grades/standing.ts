@@ -16,7 +16,7 @@ import { markOf, type Facts, type HandIn } from './facts.ts'
 import type { Summary } from './tables.ts'
 
 /** [SC106] What becomes of a standing when its lesson is withdrawn. */
-export const countWithdrawn = (countsFor: CountsFor): Pick<LessonStanding, 'isOptional'> & { counts?: 'practice' } => ({
+const countWithdrawn = (countsFor: CountsFor): Pick<LessonStanding, 'isOptional'> & { counts?: 'practice' } => ({
   isOptional: countsFor !== 'everybody',
   ...(countsFor === 'nobody' && { counts: 'practice' }),
 })
