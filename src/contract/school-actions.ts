@@ -1,5 +1,4 @@
 import type { Total } from './scheme.ts'
-import type { Person } from './school-teach.ts'
 
 /** What an instructor's action does, or would do. */
 
@@ -26,7 +25,7 @@ export interface LessonEffect extends BeforeAndAfter<LessonResult | null> {
 
 /** What changes for one learner in one class. */
 export interface LearnerEffect {
-  learner: Person & { studentNumber: string }
+  learner: { id: string; name: string; studentNumber: string }
   classId: string
   /** Null while they are no learner of this class. The two may be equal. */
   total: BeforeAndAfter<Total | null>
