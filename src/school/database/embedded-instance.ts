@@ -13,6 +13,8 @@ interface WithFiles {
 /** PostgreSQL leaves its main loop with this status after an ordinary error, and PGlite then resumes it. */
 const AFTER_ERROR = 100
 const DISK_FULL = '53100'
+/** The operating system caches the files anyway, so the usual 128 MB of buffers would hold them twice. */
+const SETTINGS = ['wal_sync_method=fsync', 'shared_buffers=32MB']
 
 /**
  * Starts PGlite on a folder. If it crashes, it rejects every query from then on with the error that `onCrash` returns.
@@ -30,7 +32,10 @@ export async function startInstance(
   }
   const pglite = await PGlite.create(path.resolve(folder), {
     ...program,
-    startParams: [...PGlite.defaultStartParams.filter((flag) => flag !== '-F'), '-c', 'wal_sync_method=fsync'],
+    startParams: [
+      ...PGlite.defaultStartParams.filter((flag) => flag !== '-F'),
+      ...SETTINGS.flatMap((one) => ['-c', one]),
+    ],
     extensions: { flushing: beforeStart((module) => passOnFsync((files = module))) },
     // PGlite's own error does not say why a start has failed.
     onStderr(line) {
