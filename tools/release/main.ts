@@ -2,11 +2,14 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import manifest from '../../package.json' with { type: 'json' }
+import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { fail, run } from '../../src/node/bootstrap/run.mjs'
+import { listOwnFiles, readContents, writeOwnFiles } from '../../src/node/output/own-files.ts'
 import { replaceFolder, sha256File } from '../../src/node/system/files.ts'
 import { CACHE, DIST, ROOT } from '../../src/node/system/paths.ts'
 import { faultlineVersion } from '../../src/node/versions.ts'
+import { SITE } from '../../src/publish/site/site-folder.ts'
 import { allJobs, named } from '../testing/jobs.ts'
 import { runGroup } from '../testing/run-group.ts'
 import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from './conditions.ts'
@@ -66,10 +69,9 @@ async function release(): Promise<void> {
   await testPackage(path.join(next, `faultline-${version}.tgz`))
   const sums = fs.readdirSync(next).map((name) => `${sha256File(path.join(next, name))}  ${name}\n`)
   fs.writeFileSync(path.join(next, 'SHA256SUMS'), sums.join(''))
-  // dist/ may have files that no build has made.
-  fs.rmSync(DIST, { recursive: true, force: true })
   await tool('tools/build.ts')
-  fs.renameSync(DIST, path.join(next, 'site'))
+  // dist/ may have files that no build has made.
+  writeOwnFiles(path.join(next, 'site'), SITE, readContents(DIST, [...listOwnFiles(DIST, SITE), INDEX_SETTING]))
   // The sources may have been edited during the build.
   requireConditions(results)
   const names = fs.readdirSync(next)

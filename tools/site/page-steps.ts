@@ -1,12 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { InlineConfig, Plugin } from 'vite'
+import { listOwnFiles, readContents, writeOwnFiles } from '../../src/node/output/own-files.ts'
 import { readLock } from '../../src/node/packages/lock-file.ts'
 import { hashFolder, listFiles, replaceFolder, sha256File } from '../../src/node/system/files.ts'
 import { collectSources } from '../../src/node/system/imports.ts'
 import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../../src/node/system/paths.ts'
 import { sourceDigest } from '../../src/node/versions.ts'
 import { isolatedPage } from '../../src/publish/site/isolated-page.ts'
+import { SITE } from '../../src/publish/site/site-folder.ts'
 import { HOST } from '../host/step.ts'
 import { wheelPath } from '../sandbox/fetch-wheels.ts'
 import type { Made, Step } from '../steps.ts'
@@ -57,11 +59,13 @@ const afterSandbox = (made: Made): Plugin => ({
 
 let ofLessons: string | undefined
 
-/** Starts dist/ anew with the page. With public/, that is enough for a browser on this machine. */
+/** Replaces the earlier build in dist/ with the page. With public/, that is enough for a browser on this machine. */
 export const pageStep = (target: 'local' | 'host'): Step => ({
   name: 'Page',
   inputs: [target, ...pageInputs(), (ofLessons ??= hashOfFolder('lessons'))],
   outputs: ['index.html', 'isolated.html', 'sandbox/worker.js'].map((name) => path.join(DIST, name)),
+  // Packing takes the page's files from that list.
+  isWanted: listOwnFiles(DIST, SITE).length === 0,
   async run(_progress, made) {
     const { expectPreinstalled } = await import('../../src/node/packages/preinstalled.ts')
     expectPreinstalled({ packages: readLock(), archives: readLock().map(wheelPath) })
@@ -73,7 +77,8 @@ export const pageStep = (target: 'local' | 'host'): Step => ({
       path.join(next, 'isolated.html'),
       isolatedPage(fs.readFileSync(path.join(next, 'index.html'), 'utf8')),
     )
-    replaceFolder(next, DIST)
+    writeOwnFiles(DIST, SITE, readContents(next))
+    fs.rmSync(next, { recursive: true })
   },
 })
 
