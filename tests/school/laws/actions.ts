@@ -114,8 +114,14 @@ async function move(play: Play, { who }: Action): Promise<Request> {
   return {
     ...put(`${memberOf(play, who)}/class`, { to }),
     fact: { kind: 'leaving', who, mayReturn: false },
-    onTaken: () => play.place(who, to, false),
-    onUndone: () => play.place(who, from, wasRemoved),
+    onTaken() {
+      play.place(who, to, false)
+      play.formerLearnersMoved += Number(wasRemoved)
+    },
+    onUndone() {
+      play.place(who, from, wasRemoved)
+      play.formerLearnersMoved -= Number(wasRemoved)
+    },
   }
 }
 

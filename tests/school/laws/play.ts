@@ -43,6 +43,7 @@ export class Play {
   /** The place in the term of the present step. */
   step = 0
   waiting: Jobs['grade'][] = []
+  formerLearnersMoved = 0
   day = 0
   /** The responses since the last change, so that no law pays for a look that another has just taken. */
   readonly #seen = new Map<string, string>()
