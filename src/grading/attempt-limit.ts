@@ -37,7 +37,8 @@ export function applyAttemptLimit<T extends LimitedWork>(
   const [allowed, used] = [new Set<T>(), new Set<string>()]
   for (const work of works) {
     const limit = attempts - attemptsFrom.filter((granted) => work.at < granted).length
-    if (!work.isFree && !used.has(attemptOf(work)) && used.size >= limit) continue
+    // Free work needs an attempt to be left too, or a failure of the grader would lift the limit.
+    if (!used.has(attemptOf(work)) && used.size >= limit) continue
     allowed.add(work)
     if (!work.isFree && usesAttempt(work)) used.add(attemptOf(work))
   }

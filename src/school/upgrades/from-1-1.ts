@@ -42,7 +42,10 @@ export interface Upgrade extends Pick<CourseChange, 'grades' | 'classes'> {
 function explainGradeChange(before: LessonStanding, after: LessonStanding): string {
   if (after.doubt !== '') return `It is in doubt, because ${DOUBTS[after.doubt].why}.`
   const decided = ({ isOverridden, isExcused, due }: LessonStanding) => [isOverridden, isExcused, due]
-  return isDeepStrictEqual(decided(before), decided(after)) && (after.marks !== null || before.isLate === after.isLate)
+  const hasSameRules = isDeepStrictEqual(decided(before), decided(after))
+  if (hasSameRules && before.best !== after.best && after.attemptsAllowed !== null && after.points! < before.points!)
+    return 'Work that was handed in beyond the limit on attempts no longer counts after a regrade.'
+  return hasSameRules && (after.marks !== null || before.isLate === after.isLate)
     ? 'The attempt with the most points now counts, with its mark.'
     : 'grading.yaml no longer matches a name that a learner has chosen.'
 }

@@ -1,6 +1,6 @@
 import type { Total } from '../../contract/scheme.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { roundPoints } from '../../grading/best-attempt.ts'
+import { pickBetterAttempt, roundPoints } from '../../grading/best-attempt.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
 import { computeLessonGrade } from '../../grading/lesson-grade.ts'
 import { computeTotal } from '../../grading/total.ts'
@@ -11,7 +11,10 @@ import { awaitsMarks, toTotalPart } from '../grades/totals.ts'
 
 /** [SC137] What release 1.1 showed, so that an upgrade can say what it changes. */
 
-/** It ignored every doubt, chose the best attempt by its checks alone, and added the latest mark to that. */
+/**
+ * It ignored every doubt, chose the best attempt by its checks alone, and added the latest mark to that. Work that got its
+ * first result in a regrade counted even beyond the limit on attempts.
+ */
 export function toReleasedStandings(
   { lessons, written }: ClassGrades,
   row: ClassGrades['rows'][number],
@@ -22,10 +25,13 @@ export function toReleasedStandings(
     if (facts.handIns.length === 0 || standing.isOverridden || standing.isExcused) return standing
     const { works, terms } = gatherGradeInputs(entry, policy, facts, written.about(id, entry.id), accommodation)
     const graded = works.filter(({ grade }) => grade !== null)
-    const { best } = computeLessonGrade(
-      graded.map((work) => ({ ...work, doubt: undefined, marks: undefined })),
-      terms,
-    )
+    const bare = graded.map((work) => ({ ...work, doubt: undefined, marks: undefined }))
+    const free = bare.filter(({ isFree }) => isFree)
+    const [allowed, unlimited] = [
+      computeLessonGrade(bare, terms).best,
+      computeLessonGrade(free, { ...terms, attempts: Infinity }).best,
+    ]
+    const best = allowed && unlimited ? pickBetterAttempt(allowed, unlimited) : (allowed ?? unlimited)
     const marks = graded.find(({ place }) => place === best?.place)?.marks
     const earned = best && best.counted + (marks ?? 0) * creditAfterPenalty(best, terms)
     return {

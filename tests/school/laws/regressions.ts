@@ -56,6 +56,11 @@ export const REGRESSIONS: Record<string, Term> = {
     handIn('c', 3, { waits: true }),
     act('bonus', 'c', { points: 1.5 }),
   ]),
+  'work beyond the limit on attempts does not count because the grader has stalled': term([
+    handIn('a', 1),
+    handIn('a', 2),
+    handIn('a', 3, { mishap: 'stall' }),
+  ]),
   '[SC113] a late joiner loses nothing by work that they were excused from': term([
     handIn('c', 3),
     act('accommodation', 'a', { extraDays: 0, excusedUntil: 0 }),

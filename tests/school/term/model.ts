@@ -171,9 +171,9 @@ function allowedOf(learner: Learner, lesson: Lesson): HandIn[] {
   return answered.filter((one, i) => {
     const next = answered.slice(i + 1).find(hasResult)
     if (!hasResult(one) && next && daysOf(next) === daysOf(one)) return false
-    if (one.isFree || used.has(one.files)) return true
+    if (used.has(one.files)) return true
     if (used.size >= limit + granted.filter((from) => from <= one.at).length) return false
-    if (hasResult(one)) used.add(one.files)
+    if (hasResult(one) && !one.isFree) used.add(one.files)
     return true
   })
 }
