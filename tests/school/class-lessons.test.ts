@@ -326,6 +326,7 @@ describe('a lesson that an instructor adds', () => {
       ]
       onTestFinished(await startGrading(worker.school, { jobs: 1, seconds: 200 }))
       const slowly = { timeout: 200_000, interval: 500 }
+      await first.releaseAtOnce(own.id, HELLO)
       const newcomer = { ...own, learner: await first.addPerson('learner', own.id) }
       expect(await standingIn(newcomer, HELLO, second)).toMatchObject({ pointsMax: 5 })
 
