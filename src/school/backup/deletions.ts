@@ -10,7 +10,7 @@ import type { School } from '../school.ts'
 
 /** [SC139] A backup has accounts that were deleted later, so a list of all deletions is kept beside the backups. */
 
-export const DELETIONS_FILE = 'deleted-accounts.json'
+const DELETIONS_FILE = 'deleted-accounts.json'
 
 const listSchema = z.array(z.object({ id: z.uuid(), account: z.uuid(), isErasure: z.boolean() }))
 

@@ -41,7 +41,7 @@ export async function listUnpublishedUploads(db: Db, classId: string, id?: strin
 
 const gone = (): HttpError => new HttpError(404, 'This upload has been published, replaced or discarded.')
 
-export async function addUpload(
+async function addUpload(
   call: Call<'instructor', { folder: LessonFolder; basedOn: number | null }>,
 ): Promise<Upload> {
   const { school, inClass, caller, body } = call
