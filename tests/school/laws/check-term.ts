@@ -31,7 +31,7 @@ async function playOriginal(campus: Campus, { steps }: Term, tally: Tally): Prom
   await play.begin()
   for (const [place, step] of steps.entries()) {
     await undoBefore(step)
-    play.step = place
+    await play.beginStep(place)
     const result = await unlessRefused(isAction(step) ? checkAction(play, step, tally) : checkEvent(play, step, tally))
     if (result) undoings.set(step, result)
     tally.add(step.kind, result !== null)
@@ -49,7 +49,7 @@ async function playTwin(campus: Campus, term: Term): Promise<Play> {
   }
   await play.begin()
   for (const [place, step] of listTwinSteps(term)) {
-    play.step = place
+    await play.beginStep(place)
     await unlessRefused(act(step))
   }
   return play

@@ -3,6 +3,7 @@ import type { ExplainedTotal } from '../../../src/contract/scheme.ts'
 import type { Cell, GradePage } from '../../../src/contract/school-teach.ts'
 import type { Jobs } from '../../../src/school/pg-boss.ts'
 import type { Person, TestSchool } from '../fixture.ts'
+import { takeJobs } from '../term/jobs.ts'
 import { HOUR } from '../term/model.ts'
 import { eveningOfDay, type Campus } from './campus.ts'
 import { Secrets } from './secrets.ts'
@@ -77,6 +78,12 @@ export class Play {
     this.day = day
     this.test.time = eveningOfDay(day) - 12 * HOUR
     this.forget()
+  }
+
+  /** Whoever has left a group has copies of its waiting work, and those wait too. */
+  async beginStep(place: number): Promise<void> {
+    this.step = place
+    if (this.waiting.length > 0) this.waiting.push(...(await takeJobs(this.test.school, 'grade')))
   }
 
   /** Call it after any change that was no request. */
