@@ -40,7 +40,7 @@ export function Invitations({ roster, onChange }: RosterProps) {
     <Card title="Invitations">
       {hasFreePlaces && (
         <>
-          <p>Send everybody on the roster their own link, for example with a mail merge. Each link works once.</p>
+          <p>Send everybody on the roster their own link, for example by mail merge. Each link works once.</p>
           <div>
             <DownloadButton onPress={() => download(`${path}.csv`, 'personal-links.csv', 'POST').then(onChange)}>
               Download personal links
