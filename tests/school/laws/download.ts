@@ -50,7 +50,7 @@ function compareLearner(written: Written, who: Who, { cells, ...total }: Row): v
     const find = <T extends { learner: string; lesson: string }>(all: T[]) =>
       all.find((one) => isOwn(one) && one.lesson === lesson)
     const [cell, points] = [cells[lesson], find(written.results)?.points ?? null]
-    if (cell?.doubt || (cell?.isUnmarked && points === null))
+    if (cell?.doubt || (cell?.isUnmarked && !cell.isExcused && points === null))
       expect([points, Boolean(find(written.ungraded))], `${what}, who waits in ${lesson}`).toEqual([null, true])
     else expect(points, `${what} in ${lesson}`).toBe(cell?.points ?? null)
   }
