@@ -43,6 +43,9 @@ export interface Total {
   outOf: number
 }
 
+/** [SC142] Such a total goes into no file and to no platform. Leaving a poor grade out would raise it. */
+export const isTotalInDoubt = (places: readonly PlaceInTotal[]): boolean => places.includes('doubt')
+
 /** A learner's total, with the place of each lesson in it. */
 export interface ExplainedTotal extends Total {
   lessons: Record<string, PlaceInTotal>

@@ -23,7 +23,7 @@ export function computeLearnerTotal(
       pointsMax: standing?.pointsMax ?? lesson.pointsMax,
       isExcused: excused.some(isIt),
       isDue: true,
-      isPending: !standing && !missing.some(isIt),
+      isInDoubt: !standing && !missing.some(isIt),
     }
   })
   const { places, ...total } = computeTotal(parts, dropLowest)

@@ -25,14 +25,14 @@ export function findDoubts(
     ({ learner, lesson, key }) => !decisions.isSettled(learner, lesson) && !grades.get(key)!.isUngraded,
   )
   const ofSolutions = new Map(solutions.map((one) => [one.graded, doubtWithheld(one, grades.get(one.key)!)]))
-  const copies = findCopiedSittings(open, grades)
+  const copies = findCopiedSittings(open, grades, decisions.byHand)
   return new Map(
     open.flatMap((attempt): [Attempt, Doubt][] => {
       const doubt =
         ofSolutions.get(attempt.graded) ??
         (decisions.unmatched(attempt.lesson, 'overrides').length > 0 ? UNMATCHED_OVERRIDE : undefined) ??
         copies.get(attempt) ??
-        doubtFiles(attempt, grades.get(attempt.key)!) ??
+        doubtFiles(attempt, grades.get(attempt.key)!, decisions.byHand) ??
         doubtLateness(attempt) ??
         (attempt.doubt === undefined ? undefined : { problem: attempt.doubt })
       return doubt ? [[attempt, doubt]] : []
@@ -62,7 +62,7 @@ const doubtLateness = ({ lesson, latenessDoubt }: Attempt): Doubt | undefined =>
 export const mayHaveLostEdits = ({ points, pointsMax }: Grade, discarded: readonly string[]): boolean =>
   discarded.length > 0 && points < pointsMax
 
-function doubtFiles({ lesson, resembles, discarded }: Attempt, grade: Grade): Doubt | undefined {
+function doubtFiles({ lesson, resembles, discarded }: Attempt, grade: Grade, byHand: string): Doubt | undefined {
   const { points, pointsMax } = grade
   // A learner may build on their solution of an earlier lesson, so only work that earns nothing is taken for a mix-up.
   if (resembles !== undefined && points === 0)
@@ -70,12 +70,16 @@ function doubtFiles({ lesson, resembles, discarded }: Attempt, grade: Grade): Do
   if (!mayHaveLostEdits(grade, discarded)) return undefined
   return {
     problem: `the lesson does not count changes to ${formatTruncatedList(discarded)}, and without them the work earns ${points} of ${pointsMax} points`,
-    advice: `${lesson}: some work changes files that the lesson does not count. Unlock those files in the lesson, ask for the work again, or give its points as an override in grading.yaml.`,
+    advice: `${lesson}: some work changes files that the lesson does not count. Unlock those files in the lesson, ask for the work again, or give its points ${byHand}.`,
   }
 }
 
 /** The hash of a sitting's log covers the nanosecond of every action, so two people cannot earn points with the same. */
-function findCopiedSittings(attempts: readonly Attempt[], grades: ReadonlyMap<string, Grade>): Map<Attempt, Doubt> {
+function findCopiedSittings(
+  attempts: readonly Attempt[],
+  grades: ReadonlyMap<string, Grade>,
+  byHand: string,
+): Map<Attempt, Doubt> {
   const sittings = attempts.filter(({ key }) => (grades.get(key)!.sitting?.points ?? 0) > 0)
   const same = Map.groupBy(sittings, ({ lesson, key }) => `${lesson} ${grades.get(key)!.sitting!.hash}`)
   return new Map(
@@ -83,7 +87,7 @@ function findCopiedSittings(attempts: readonly Attempt[], grades: ReadonlyMap<st
       const names = [...new Set(copies.map(({ learner }) => learner.name))]
       const doubt = {
         problem: 'somebody else has submitted the same sitting',
-        advice: `${copies[0]!.lesson}: ${names.join(' and ')} have submitted the same sitting. Remove the copy, or give an override in grading.yaml to whoever did not sit it.`,
+        advice: `${copies[0]!.lesson}: ${names.join(' and ')} have submitted the same sitting. Remove the copy, or give 0 points ${byHand} to whoever did not sit it.`,
       }
       return names.length > 1 ? copies.map((attempt) => [attempt, doubt]) : []
     }),

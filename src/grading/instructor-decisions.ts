@@ -12,10 +12,12 @@ export interface Decision {
   seed?: number
 }
 
-export type DecisionLookup = Pick<Decisions, 'unmatched' | 'isSettled' | 'termsOf'>
+export type DecisionLookup = Pick<Decisions, 'byHand' | 'unmatched' | 'isSettled' | 'termsOf'>
 
 /** [GR5] Finds the learners whom grading.yaml names. */
 export class Decisions {
+  /** How an instructor gives points, to end a piece of advice. */
+  readonly byHand: string = 'as an override in grading.yaml'
   readonly #unmatched: { lesson: string; section: string; text: string }[] = []
   readonly #byLearner = new Map<Learner, Map<string, Decision>>()
   readonly #withheld: Withheld

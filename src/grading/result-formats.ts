@@ -1,3 +1,4 @@
+import { isTotalInDoubt } from '../contract/scheme.ts'
 import { escapeHtml } from '../lib/escape-html.ts'
 import { csvText, type Cell } from './csv.ts'
 import { hasTime } from './lateness/attempt-timing.ts'
@@ -60,7 +61,7 @@ export const totalsCsv = (totals: NonNullable<Results['totals']>): string =>
     ['learner', 'total', 'of', 'dropped'],
     ...totals.map(({ learner, total, outOf, lessons }): Cell[] => {
       const dropped = Object.keys(lessons).filter((id) => lessons[id] === 'dropped')
-      return [learner, total, outOf, dropped.join(' ')]
+      return isTotalInDoubt(Object.values(lessons)) ? [learner, '', '', ''] : [learner, total, outOf, dropped.join(' ')]
     }),
   ])
 

@@ -141,6 +141,7 @@ test('[SC70] [SC73] [SC74] on a shared computer, a learner joins with a password
 test('[SC71] [SC17] people join, link and return through their college, until the owner erases them', async ({
   browser,
 }) => {
+  await toSchool(owner)
   await owner.getByRole('link', { name: 'Connect your college’s sign-in' }).click()
   await owner.getByLabel('Name', { exact: true }).fill('Example College')
   await owner.getByLabel('Issuer').fill(provider.issuer)

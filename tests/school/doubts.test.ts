@@ -47,7 +47,7 @@ async function openClass() {
 
 const COLUMN = 'Your first endpoint (11)'
 
-it('[SC134] [SC135] work that could not be graded is no 0 in any total or file, and the instructor is told', async () => {
+it('[SC134] [SC135] [SC142] work that could not be graded is no 0 in any total or file, and the instructor is told', async () => {
   const { id, path, instructor, learner, gradeOf, decide, download } = await openClass()
   await addGraded(test, id, learner, ungraded('the grader failed'))
   test.time += 2 * DAY
@@ -59,6 +59,7 @@ it('[SC134] [SC135] work that could not be graded is no 0 in any total or file, 
   for (const file of ['gradebook.csv', 'gradebook-moodle.csv'])
     expect((await download(file))['Learner']).toMatchObject({
       [COLUMN]: '',
+      [file.includes('moodle') ? 'Total (100)' : 'Total']: '',
       'Not final': 'Your first endpoint (in doubt)',
     })
   expect((await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention[0]).toMatchObject({

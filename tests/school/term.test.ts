@@ -11,7 +11,7 @@ import { startPlatform } from './lti-platform.ts'
 import { gradeByQuality } from './term/course.ts'
 import { drawEvents } from './term/deck.ts'
 import { isUnanswered } from './term/marking-events.ts'
-import { totalOf } from './term/model-total.ts'
+import { hasDoubtInTotal, totalOf } from './term/model-total.ts'
 import { gradeOf, isExam, isHeld, isOpen, maximumOf, takesWork, type Lesson } from './term/model.ts'
 import type { Student } from './term/section.ts'
 import { Term } from './term/term.ts'
@@ -29,7 +29,7 @@ async function compareInstructorsView(term: Term): Promise<void> {
       .map(({ points, isExcused, waitsFor }) =>
         isExcused ? 'EX' : String((isFile && waitsFor ? null : points) ?? ''),
       ),
-    ...totalOf(student, term),
+    ...(isFile && hasDoubtInTotal(student, term) ? { total: '', outOf: '' } : totalOf(student, term)),
   })
 
   const page = await term.json<GradePage>(owner, 'GET', `${term.path}/grades`)
@@ -69,7 +69,9 @@ async function compareInstructorsView(term: Term): Promise<void> {
   const exported = body
     .filter(([, account]) => account !== '')
     .map((cells) => {
-      const [total, outOf] = ['Total', 'Out of'].map((title) => Number(cells[head!.indexOf(title)]))
+      const [total, outOf] = ['Total', 'Out of']
+        .map((title) => cells[head!.indexOf(title)])
+        .map((cell) => cell && Number(cell))
       return { name: cells[0], cells: columns.map((column) => cells[column] ?? ''), total, outOf }
     })
   expect(exported, 'the CSV file').toEqual([...members, ...term.former].map((one) => rowOf(one, true)))
@@ -90,7 +92,7 @@ async function compareScores(term: Term): Promise<void> {
       expectScore(lesson.key, isSent ? [points, maximumOf(lesson)] : null)
     }
     const { total, outOf } = totalOf(student, term)
-    expectScore('total', outOf === 0 ? null : [total, outOf])
+    expectScore('total', outOf === 0 || hasDoubtInTotal(student, term) ? null : [total, outOf])
   }
 }
 

@@ -14,6 +14,7 @@ const isBegun = ({ works, part }: DownloadedCell): boolean => works.length > 0 |
 
 /** [GR17] A school's rules, decisions and groups, in place of those of grading.yaml. */
 export class DownloadedRules implements DecisionLookup, GroupLookup {
+  readonly byHand = 'by hand in the school'
   readonly #class: ClassRules
   readonly #cells: ReadonlyMap<Learner, Cells>
   readonly #byName: ReadonlyMap<string, Learner>

@@ -1,4 +1,4 @@
-import type { Total } from '../../contract/scheme.ts'
+import { isTotalInDoubt, type ExplainedTotal } from '../../contract/scheme.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
 import { plural } from '../../lib/plural.ts'
@@ -50,16 +50,14 @@ export function standingToScore({ standing: whole, facts }: ExplainedStanding, n
 }
 
 /** [SC110] */
-export const totalToScore = (
-  { total, outOf, standings }: Total & { standings: LessonStanding[] },
+export function totalToScore(
+  { total, outOf, lessons, standings }: ExplainedTotal & { standings: LessonStanding[] },
   now: number,
-): Score => ({
-  figure: outOf === 0 ? null : { scoreGiven: total, scoreMaximum: outOf },
-  progress: outOf === 0 ? 'NotReady' : 'FullyGraded',
-  comment: '',
-  handedIn: null,
-  changesAt: nextDeadline(standings, now),
-})
+): Score {
+  const progress = isTotalInDoubt(Object.values(lessons)) ? 'PendingManual' : outOf === 0 ? 'NotReady' : 'FullyGraded'
+  const figure = progress === 'FullyGraded' ? { scoreGiven: total, scoreMaximum: outOf } : null
+  return { figure, progress, comment: '', handedIn: null, changesAt: nextDeadline(standings, now) }
+}
 
 /** Why the grade is not simply what the work earned. It names the maximum, because a platform may use another. */
 function reasonOf(standing: LessonStanding): string {

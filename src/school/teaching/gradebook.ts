@@ -1,4 +1,4 @@
-import type { PlaceInTotal, Total } from '../../contract/scheme.ts'
+import { isTotalInDoubt, type PlaceInTotal, type Total } from '../../contract/scheme.ts'
 import { NOT_FINAL, type NotFinal, type RosterEntry } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
@@ -75,6 +75,9 @@ const describeNotFinal = ({ grades }: Row): string =>
 const describeStatus = ({ movedTo }: Row): string =>
   movedTo === undefined ? '' : movedTo === null ? 'Former learner' : `Moved to ${movedTo}`
 
+/** A total would count work that has moved to another class as missing. */
+const hasTotal = ({ movedTo, grades }: Row): boolean => !movedTo && !isTotalInDoubt(grades.map(({ place }) => place))
+
 type Column = [heading: string, cellOf: (row: Row) => Cell]
 
 const lessonColumns = ({ lessons }: Gradebook, cellOf: (grade: Grade) => Cell): Column[] =>
@@ -101,9 +104,8 @@ function toFullCsv(book: Gradebook): Response {
     ['Name', ({ name }) => name],
     ['Account', ({ id }) => id],
     ...lessonColumns(book, (grade) => (grade.own.isExcused ? 'EX' : (pointsOf(grade) ?? ''))),
-    // A total would count the work that has moved as missing.
-    ['Total', ({ movedTo, total }) => (movedTo ? '' : total)],
-    ['Out of', ({ movedTo, outOf }) => (movedTo ? '' : outOf)],
+    ['Total', (row) => (hasTotal(row) ? row.total : '')],
+    ['Out of', (row) => (hasTotal(row) ? row.outOf : '')],
     // These come last, so that the other columns keep their places.
     ...(rows.some(({ entry }) => entry !== null) ? ROSTER_COLUMNS : []),
     ...unlessEmpty(rows, ['Not final', describeNotFinal]),
@@ -134,7 +136,10 @@ function toMoodleCsv(book: Gradebook, now: number): Response {
     ['Name', ({ name }) => name],
     ...ROSTER_COLUMNS,
     ...lessonColumns(book, cellOf),
-    ['Total (100)', ({ total, outOf }) => (outOf === 0 ? '' : roundPoints(Math.min(1, total / outOf) * 100))],
+    [
+      'Total (100)',
+      (row) => (hasTotal(row) && row.outOf > 0 ? roundPoints(Math.min(1, row.total / row.outOf) * 100) : ''),
+    ],
     ...unlessEmpty(rows, ['Not final', describeNotFinal]),
     ...unlessEmpty(rows, ['Cut to the maximum', describeCuts]),
   ]

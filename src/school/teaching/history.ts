@@ -82,7 +82,13 @@ async function events({ db, classId, user, lesson, most }: Sought): Promise<Unna
   const rows = await db
     .selectFrom('class_events')
     .selectAll()
-    .where((is) => is.and({ class_id: classId, ...(lesson && { lesson }) }))
+    .where('class_id', '=', classId)
+    // A change of a learner's group or class explains their grades in every lesson.
+    .$if(lesson !== '', (all) =>
+      all.where((is) =>
+        is.or([is('lesson', '=', lesson), ...(user ? [is.and({ kind: 'member', user_id: user })] : [])]),
+      ),
+    )
     .$if(user !== '', (all) => all.where((is) => is('user_id', '=', user).or('user_id', 'is', null)))
     .orderBy('id', 'desc')
     .limit(most)

@@ -37,11 +37,16 @@ async function readFile(play: Play, who: Who, file: string): Promise<(heading: s
   return (heading) => String(own[0]![head!.indexOf(heading)] ?? '')
 }
 
+/** [SC142] */
+const isInDoubt = ({ lessons }: Row): boolean => Object.values(lessons).includes('doubt')
+
 const headingOf = ({ title, pointsMax }: OwnStanding): string => `${title} (${pointsMax})`
 
 async function compareFile(play: Play, { who, row, standings }: Learner): Promise<void> {
   const [under, what] = [await readFile(play, who, 'gradebook.csv'), `[SC163] the file's row of ${nameOf(who)}`]
-  expect([under('Total'), under('Out of')].map(Number), what).toEqual([row.total, row.outOf])
+  expect([under('Total'), under('Out of')], what).toEqual(
+    isInDoubt(row) ? ['', ''] : [row.total, row.outOf].map(String),
+  )
   for (const own of standings) {
     const [cell, written] = [row.cells[own.lesson], under(headingOf(own))]
     const isPending = under('Not final').includes(own.title)
@@ -56,7 +61,9 @@ async function compareFile(play: Play, { who, row, standings }: Learner): Promis
 async function comparePlatform(play: Play, { who, row, standings }: Learner): Promise<boolean> {
   const scoreIn = (lesson: string) => play.campus.scoreOf(play.homes[who], lesson, play.learners[who].id)
   const [under, what] = [await readFile(play, who, 'gradebook.csv'), `[SC163] the platform's score of ${nameOf(who)}`]
-  expect(scoreIn(TOTAL), `${what}: the total`).toEqual(row.outOf === 0 ? null : [row.total, row.outOf])
+  expect(scoreIn(TOTAL), `${what}: the total`).toEqual(
+    row.outOf === 0 || isInDoubt(row) ? null : [row.total, row.outOf],
+  )
   for (const own of standings) {
     // It gets what the learner sees, unless that is so incomplete that the file leaves it out.
     const isSent = own.points !== null && under(headingOf(own)) !== ''

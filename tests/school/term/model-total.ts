@@ -17,13 +17,23 @@ import {
 const isOptional = (learner: Learner, lesson: Lesson): boolean =>
   !lesson.isServed || lesson.withdrawn === 'those-with-a-grade' || joinedAfter(learner, lesson)
 
-function isInTotal(learner: Learner, lesson: Lesson, now: number): boolean {
-  const { points, isExcused, waitsFor } = gradeOf(learner, lesson)
-  if (isExcused || waitsFor !== null || isHeld(learner, lesson, now)) return false
+function wouldCount(learner: Learner, lesson: Lesson, now: number): boolean {
+  if (gradeOf(learner, lesson).isExcused || isHeld(learner, lesson, now)) return false
   if (schemeOf(lesson).counts === 'practice' || lesson.withdrawn === 'nobody') return false
-  if (isOptional(learner, lesson) && points === null) return false
   return isDue(learner, lesson, now) ?? isOpen(lesson, now)
 }
+
+function isInTotal(learner: Learner, lesson: Lesson, now: number): boolean {
+  const { points, waitsFor } = gradeOf(learner, lesson)
+  return waitsFor === null && (points !== null || !isOptional(learner, lesson)) && wouldCount(learner, lesson, now)
+}
+
+/** Neither a file nor a platform then gets the total. */
+export const hasDoubtInTotal = (
+  learner: Learner,
+  { lessons, time }: { lessons: readonly Lesson[]; time: number },
+): boolean =>
+  lessons.some((lesson) => gradeOf(learner, lesson).waitsFor === 'instructor' && wouldCount(learner, lesson, time))
 
 const subsetsOf = <T>(all: readonly T[]): T[][] =>
   all.reduce<T[][]>((subsets, one) => [...subsets, ...subsets.map((subset) => [...subset, one])], [[]])

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import type { SignInResponse } from '../../../contract/school.ts'
+import { Dialog } from '../design/Dialog.tsx'
 import styles from './account/account.module.css'
 import { SharedTick, USERNAME } from './account/fields.tsx'
 import { goToProvider } from './account/provider-login.ts'
@@ -42,7 +43,15 @@ export function SignIn({ then }: { then: string }) {
   const by = (way: string) => (values: Record<string, string>) =>
     school.request<SignInResponse>('POST', `/api/sessions/${way}`, { ...values, isShort: isShared }).then(enter)
   // [SC141] The school's first page then asks for a password.
-  if (codes) return <RecoveryCodes codes={codes} onSaved={() => school.restartAt('/school')} />
+  const goOn = () => school.restartAt('/school')
+  if (codes)
+    return (
+      <Dialog title="You are signed in. Save your new recovery codes" role="alertdialog" isOpen onClose={goOn}>
+        <div className={styles.stack}>
+          <RecoveryCodes codes={codes} onSaved={goOn} />
+        </div>
+      </Dialog>
+    )
   return (
     <>
       <SharedTick isShared={isShared} onChange={setShared} />

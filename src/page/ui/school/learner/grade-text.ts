@@ -90,7 +90,7 @@ const PLACES: Partial<Record<PlaceInTotal, string>> = {
   bonus: 'Its points are a bonus.',
   dropped: 'It is among your lowest grades, so your total leaves it out.',
   practice: 'It does not count towards your total.',
-  doubt: 'Your total leaves it out until it has a grade.',
+  doubt: 'Your total leaves it out, and is not final until it has a grade.',
 }
 
 /** [SC110] What a lesson does in the total, unless that is obvious. */

@@ -56,7 +56,7 @@ export function Downloads() {
             </ul>
             <p>
               {unfinished.grades.length > 0 && 'The file’s column “Not final” names each of these grades. '}
-              For final grades, download the gradebook again later.
+              For final grades, download the file again later.
             </p>
             <Form
               button="Download it anyway"

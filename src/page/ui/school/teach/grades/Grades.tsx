@@ -17,7 +17,7 @@ import { LearnerDialog } from './LearnerDialog.tsx'
 
 const ALL = '/all'
 const TOTALS =
-  'A lesson is in the total from its deadline, or, if it has none, once it has a grade. Learners see the same total.'
+  'A lesson is in the total from its deadline or, if it has none, as soon as it opens. Learners see the same total.'
 
 /** [SC23] The gradebook, a page at a time. */
 export function Grades() {

@@ -88,7 +88,7 @@ export function Scheme() {
             size="sm"
             onPress={() => setEdits(undated.reduce((all, one) => withEdit(all, one, { counts: 'practice' }), edits))}
           >
-            Make the {undated.length} lessons without a deadline practice
+            Count the {undated.length} undated lessons as practice
           </Button>
         )}
       </div>
