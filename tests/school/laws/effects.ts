@@ -9,7 +9,7 @@ import type { Who } from './steps.ts'
 /** [SC161] An action's response, which is also its preview, lists exactly the changes that follow. */
 
 /** Texts by class, learner and what they are about. Where there is nothing, it has no entry. */
-export type Figures = Map<string, string>
+type Figures = Map<string, string>
 
 const totalText = ({ total, outOf }: Total): string => `${total} of ${outOf}`
 const gradeText = ({ points, pointsMax, isExcused }: Omit<LessonResult, 'isPassed' | 'isHeld'>): string | undefined =>

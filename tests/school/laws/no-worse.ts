@@ -47,7 +47,7 @@ export function expectGradesNoWorse(lower: Gradebook, higher: Gradebook, law: st
 }
 
 /** The lessons that a learner has passed, and what stands between them and each certificate. */
-export interface Passes {
+interface Passes {
   passed: string[]
   missing: string[]
 }

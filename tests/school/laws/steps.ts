@@ -69,7 +69,7 @@ export type Step = Event | Action
 export const isAction = (step: Step): step is Action => 'fate' in step
 
 /** How a term's twin differs from it, besides its order. `from` counts round the hand-ins: that one is poorer, or is skipped. */
-export interface Twin {
+interface Twin {
   work: 'same' | 'poorer' | 'skipped'
   from: number
 }

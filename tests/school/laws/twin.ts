@@ -7,7 +7,7 @@ import type { Tally } from './tally.ts'
 
 /** A term's twin has the same steps in another order, without previews or anything that was undone, and with worse work. */
 
-export type Numbered = readonly [place: number, step: Step]
+type Numbered = readonly [place: number, step: Step]
 
 /** What a step changes, and what else decides what it does. `*` stands for anything. */
 function footprintOf(step: Step): { changes: string[]; needs: string[] } {

@@ -53,9 +53,9 @@ export interface Lesson {
   /** What grading.yaml says about a learner, by name. */
   named: Record<string, Partial<Decided>>
   own: Rules | null
-  /** That of grading.yaml applies until the class changes it. */
+  /** That of grading.yaml applies wherever the class has chosen nothing. */
   yamlScheme: Scheme
-  ownScheme: Scheme | null
+  ownScheme: Partial<Scheme>
   /** For whom it counts, if the class has withdrawn it. */
   withdrawn: 'nobody' | 'those-with-a-grade' | 'everybody' | null
   rubric: Rubric | null
@@ -118,7 +118,7 @@ export function resultOf(lesson: Pick<Lesson, 'key' | 'extra' | 'version'>, qual
 }
 
 const rulesOf = (lesson: Lesson): Rules => lesson.own ?? lesson.yaml
-export const schemeOf = (lesson: Lesson): Scheme => lesson.ownScheme ?? lesson.yamlScheme
+export const schemeOf = (lesson: Lesson): Scheme => ({ ...lesson.yamlScheme, ...lesson.ownScheme })
 export const takesWork = (lesson: Lesson): boolean => lesson.isServed && lesson.withdrawn === null
 export const isOpen = (lesson: Lesson, now: number): boolean => (rulesOf(lesson).opens ?? 0) <= now
 export const attemptsOf = (learner: Learner, lesson: Lesson): number =>

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util'
 import { changeGroupOf } from './model-groups.ts'
 import { isExam, schemeOf, type Lesson, type Scheme } from './model.ts'
 import type { Student } from './section.ts'
@@ -18,8 +17,7 @@ export async function changeScheme(
   change: Partial<Scheme>,
   dropLowest = term.section.dropLowest,
 ): Promise<void> {
-  const next = { ...schemeOf(lesson), ...change }
-  if (!isDeepStrictEqual(next, schemeOf(lesson))) lesson.ownScheme = next
+  lesson.ownScheme = { ...lesson.ownScheme, ...change }
   term.section.dropLowest = dropLowest
   await term.json(term.owner, 'PUT', `${term.path}/scheme`, { dropLowest, lessons: { [lesson.id]: change } })
 }

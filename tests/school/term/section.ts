@@ -34,7 +34,7 @@ export interface Section {
 
 export const lessonCalled = (key: string, id: string, rules: Partial<Rules>): Lesson => ({
   ...{ key, id, isServed: true, extra: 0, version: 0, named: {}, own: null },
-  ...{ ownScheme: null, withdrawn: null, rubric: null },
+  ...{ ownScheme: {}, withdrawn: null, rubric: null },
   yamlScheme: { weight: 1, counts: 'normal', release: 'at-once', isGroupWork: key === 'b' },
   yaml: { opens: null, due: null, late: 1, penaltyPerDay: 0, attempts: null, ...rules },
 })
