@@ -41,9 +41,7 @@ export async function listUnpublishedUploads(db: Db, classId: string, id?: strin
 
 const gone = (): HttpError => new HttpError(404, 'This upload has been published, replaced or discarded.')
 
-async function addUpload(
-  call: Call<'instructor', { folder: LessonFolder; basedOn: number | null }>,
-): Promise<Upload> {
+async function addUpload(call: Call<'instructor', { folder: LessonFolder; basedOn: number | null }>): Promise<Upload> {
   const { school, inClass, caller, body } = call
   const [problem] = findLimitViolations(body.folder)
   if (problem) throw new HttpError(422, formatProblem(problem).replace(/\s*\n\s*/, '. '))
