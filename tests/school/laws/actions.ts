@@ -159,7 +159,9 @@ const REQUESTS: { [Kind in keyof Actions]: (play: Play, step: Action<Kind>) => R
   override: (play, step) =>
     decide(play, step, ({ standing }) => ({ points: step.share && step.share * standing.pointsMax })),
   'raise grade': async (play, step) => ({
-    ...(await decide(play, step, ({ standing: { points, bonus, pointsMax }, decision }) => {
+    ...(await decide(play, step, ({ standing: { points, bonus, pointsMax, doubt }, decision }) => {
+      // A grade in doubt has no points to start from, so the instructor judges the work afresh.
+      play.marked.set(play.step, doubt)
       const present = decision.points ?? (points === null ? 0 : points - bonus)
       return { points: roundPoints(present + step.share * (pointsMax - present)) }
     })),

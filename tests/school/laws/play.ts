@@ -39,7 +39,7 @@ export class Play {
   readonly secrets = new Secrets()
   /** By learner and lesson: the text of the latest hand-in. */
   readonly latestWork = new Map<string, string>()
-  /** By the step that gave a mark: the marker of the work that got it. */
+  /** By the step in which the staff judged work: the marker of what they marked, or the doubt that they settled. */
   readonly marked = new Map<number, string>()
   /** The place in the term of the present step. */
   step = 0

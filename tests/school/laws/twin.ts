@@ -128,7 +128,7 @@ export async function compareWithTwin(play: Play, twin: Play, term: Term, tally:
     places.some((place, i) => place < places[i - 1]!),
   )
   // A marker who is given other work is free to judge it otherwise.
-  if (!worse || [...twin.marked].some(([place, marker]) => play.marked.get(place) !== marker)) return
+  if (!worse || [...twin.marked].some(([place, marker]) => (play.marked.get(place) ?? '') !== marker)) return
   const law = `[SC158] against the same term with ${term.twin.work} work in ${worse.lesson}`
   tally.add(term.twin.work === 'skipped' ? 'skipped work' : 'better work', expectGradesNoWorse(other, book, law))
   expectPassesKept(await readPasses(twin, worse.who), await readPasses(play, worse.who), law)
