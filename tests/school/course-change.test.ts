@@ -100,6 +100,7 @@ No grade changes.`)
       doubt: '',
       best: expect.any(String),
       handedIn: test.time - DAY,
+      hasPassingWork: true,
       isPassed: true,
       news: expect.any(String),
       lateNow: { days: 1, credit: 0 },

@@ -226,7 +226,7 @@ it('[SC123] keeps a removed learner’s grades under People, in the CSV and in t
     former: [{ name: 'Ada', left: test.time, total: { total: 4 }, grades: [{ points: 4 }] }],
   })
   expect((await csv(a.path)).trim().split('\n').slice(1)).toEqual([
-    expect.stringMatching(/^Ada,.*,4,4,\d+,s1,,Former learner/),
+    expect.stringMatching(/^Ada,.*,4,,4,\d+,s1,,Former learner/),
   ])
   expect((await get<ClassOverview>(`${a.path}/overview`)).attention).toEqual([])
   const archive = await (await test.send(instructor, 'GET', `${a.path}/work.tar.gz`)).arrayBuffer()
@@ -271,6 +271,8 @@ it('[SC125] an archived class refuses every change and every newcomer, until it 
     'replays',
     'revocation',
     'seen-news',
+    // Only the archiving itself can be undone there (SC149).
+    'undo',
   ])
   const accept = async (code: string | undefined) =>
     refusal(await test.addPerson('learner'), 'POST', '/api/invitations/accept', { code })
