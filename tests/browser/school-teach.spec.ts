@@ -100,7 +100,7 @@ test('[SC22] [SC23] [SC24] [SC25] an instructor finds who is stuck, replays the 
   await review(owner, 'learner')
   await button(owner, 'Save').click()
   await expect(button(owner, '7 of 12, by hand')).toBeVisible()
-  expect(String(await downloaded(button(owner, 'Download the gradebook')))).toMatch(/Learner <One>,[\w-]+,7,7,12/)
+  expect(String(await downloaded(button(owner, 'Download the gradebook')))).toMatch(/Learner <One>,[\w-]+,7,,,,7,77/)
 
   await tab('Settings')
   await owner.getByLabel('Open enrolment').check()
@@ -307,7 +307,7 @@ test('[SC63] [SC23] [SC25] [SC5] a class with a roster and an assistant', async 
   await button(attention('1 learner is not on the roster'), 'Give them a place').click()
   await expect(region('Members').getByRole('listitem')).toHaveCount(1)
   await button(owner, 'Edit Lerner 52').click()
-  await dialog().getByLabel('Name').fill('Learner 52')
+  await dialog().getByRole('textbox', { name: 'Name' }).fill('Learner 52')
   await owner.getByLabel('Place on the roster').selectOption(`Learner 52 · ${numberOf(52)}`)
   await button(owner, 'Save').click()
   await owner.getByRole('combobox', { name: 'Show' }).selectOption('Not joined (2)')
