@@ -24,7 +24,8 @@ function footprintOf(step: Step): { changes: string[]; needs: string[] } {
     case 'withdraw':
       return { changes: [`opening ${lesson}`], needs: [] }
     case 'scheme':
-      return { changes: ['isGroupWork' in step.change ? 'groups' : `scheme ${lesson}`], needs: [] }
+      // A lesson's scheme is one thing, so its changes are undone latest first (SC147).
+      return { changes: [`scheme ${lesson}`, ...('isGroupWork' in step.change ? ['groups'] : [])], needs: [] }
     case 'groups':
       // The lessons that the school proposes depend on their hand-ins and deadlines.
       return { changes: ['groups'], needs: step.isForAll ? [] : ['work *', 'rules *', 'decision *', 'accommodation *'] }
