@@ -7,7 +7,7 @@ export interface BeforeAndAfter<T> {
   after: T
 }
 
-/** A learner's grade in one lesson. `points` is null if they are excused. */
+/** A learner's grade in one lesson. `points` is null if they are excused, or have passed but their grade is in doubt. */
 export interface LessonResult {
   points: number | null
   pointsMax: number

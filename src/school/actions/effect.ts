@@ -35,13 +35,11 @@ export async function takeSnapshot(
 }
 
 function resultOf(row: Row | undefined, standing: LessonStanding | undefined, now: number): LessonResult | null {
-  if (standing === undefined || (standing.points === null && !standing.isExcused)) return null
+  if (standing === undefined) return null
   const { lesson, points, pointsMax, isExcused } = standing
-  return {
-    ...{ points, pointsMax, isExcused },
-    isPassed: isPassed(standing, row!.facts.get(lesson)),
-    isHeld: isHeld(standing, now),
-  }
+  const passed = isPassed(standing, row!.facts.get(lesson))
+  if (points === null && !isExcused && !passed) return null
+  return { points, pointsMax, isExcused, isPassed: passed, isHeld: isHeld(standing, now) }
 }
 
 /** Pairs a learner's standings by lesson, without those that are still the very same. */

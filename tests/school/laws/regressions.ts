@@ -51,6 +51,13 @@ export const REGRESSIONS: Record<string, Term> = {
     handIn('a', 3),
     handIn('a', 3, { mishap: 'stall' }),
   ]),
+  'a preview says that points by hand take away the pass of a grade in doubt': term([
+    act('rules', 'b', { due: 1, opens: null, penalty: [0.5, 0], attempts: null }),
+    pass(2),
+    handIn('b', 3),
+    handIn('b', 3, { mishap: 'stall' }),
+    act('override', 'b', { share: 0.1, fate: 'previewed and taken' }),
+  ]),
   'a late pass survives better work that was on time': term([handIn('b', 2), pass(3), handIn('b', 3)], 'poorer'),
   'a platform gets no bonus as the whole grade while the work waits': term([
     handIn('c', 3, { waits: true }),

@@ -24,7 +24,7 @@ export const pointsText = (grade: Pick<LessonResult, 'points' | 'pointsMax' | 'i
 
 function gradeGain({ before, after }: LessonEffect): number {
   if (before?.isExcused || after?.isExcused) return 0
-  const share = (result: LessonResult | null) => (result ? shareOf(result.points!, result.pointsMax) : 0)
+  const share = (result: LessonResult | null) => (result ? shareOf(result.points ?? 0, result.pointsMax) : 0)
   return share(after) - share(before)
 }
 
