@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { defaultJobs } from '../../grading/grade-in-parallel.ts'
@@ -64,6 +65,9 @@ const DIFFERS = 'another course, withheld folder, --random-runs or version of Fa
 
 /** `faultline serve COURSE`: runs a school. Its log goes to stdout as JSON lines, and what is for people to stderr. */
 export async function serveCommand(folder: string, options: ServeCommand): Promise<number> {
+  // [SC60] Left to itself, V8 lets hundreds of megabytes of garbage pile up while a large class is read or backed up.
+  setFlagsFromString('--heap-growing-percent=50')
+  setFlagsFromString('--semi-space-growth-factor=1')
   const { data, backups = path.join(data, 'backups'), jobs = defaultJobs() } = options
   if (jobs === 0 && databaseUrl() === undefined)
     throw new UsageError('with --jobs 0, nothing would be graded: workers cannot reach the embedded database.')

@@ -14,7 +14,7 @@ interface WithFiles {
 const AFTER_ERROR = 100
 const DISK_FULL = '53100'
 /** The operating system caches the files anyway, so the usual 128 MB of buffers would hold them twice. */
-const SETTINGS = ['wal_sync_method=fsync', 'shared_buffers=32MB']
+const SETTINGS = ['wal_sync_method=fsync', 'shared_buffers=48MB']
 
 /**
  * Starts PGlite on a folder. If it crashes, it rejects every query from then on with the error that `onCrash` returns.
