@@ -1,4 +1,5 @@
-import { formatCsvInDialect, type Cell } from '../../grading/csv.ts'
+import type { Cell } from '../../grading/csv.ts'
+import { csvResponse } from '../http/csv-response.ts'
 import { route } from '../http/route.ts'
 import { invite } from './invitations.ts'
 import { listFreeEntries } from './roster.ts'
@@ -14,8 +15,6 @@ export const PERSONAL_LINKS_ROUTE = route({
       for (const { id, name, studentNumber, email } of await listFreeEntries(db, inClass.id))
         table.push([name, studentNumber, email, (await invite({ db, now }, origin, inClass.id, 'learner', id)).link])
     })
-    return new Response(formatCsvInDialect({ separator: ',', marked: true, decimal: '.' }, table), {
-      headers: { 'content-type': 'text/csv; charset=utf-8' },
-    })
+    return csvResponse(table)
   },
 })

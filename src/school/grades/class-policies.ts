@@ -16,6 +16,12 @@ export const rowToPolicy = (row: Selectable<Tables['policies']>): Policy => ({
   extraMinutes: row.extra_minutes,
 })
 
+/** `row`: the class's latest rule for the lesson. */
+const isLimitUnchosen = (
+  entry: SyllabusEntry,
+  row?: { is_withdrawn: boolean; has_default_attempts: boolean },
+): boolean => (row === undefined || row.is_withdrawn ? entry.policy.attempts === null : row.has_default_attempts)
+
 export type PolicyLookup = (lesson: SyllabusEntry) => ClassPolicies[string]
 
 /** Returns a class's rules by lesson. Where its instructors have set none, those of grading.yaml apply. */
@@ -26,8 +32,8 @@ export async function loadClassPolicies(db: Db, classId: string): Promise<Policy
     const row = latest.get(entry.id)
     const isOwn = row !== undefined && !row.is_withdrawn
     const policy = isOwn ? rowToPolicy(row) : entry.policy
-    const isDefault = isOwn ? row.has_default_attempts : policy.attempts === null
-    return { ...policy, ...(isDefault && { attempts: getDefaultAttempts(entry) }), isOwn, revision: row?.id ?? 0 }
+    const attempts = isLimitUnchosen(entry, row) ? getDefaultAttempts(entry) : policy.attempts
+    return { ...policy, attempts, isOwn, revision: row?.id ?? 0 }
   }
 }
 
@@ -39,7 +45,7 @@ export async function hasDefaultAttempts(db: Db, classId: string, entry: Syllabu
     .where((is) => is.and({ class_id: classId, lesson: entry.id }))
     .orderBy('id', 'desc')
     .executeTakeFirst()
-  return row === undefined || row.is_withdrawn ? entry.policy.attempts === null : row.has_default_attempts
+  return isLimitUnchosen(entry, row)
 }
 
 /** All that a class has decided about a lesson, and that its grades depend on. */

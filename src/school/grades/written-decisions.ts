@@ -29,7 +29,7 @@ const toSpelling = (text: string) => ({
   digits: text.replaceAll(/\D/g, ''),
 })
 
-/** Whether one letter is wrong, missing or added, or two are swapped. */
+/** Whether one letter is wrong, missing or added, or two are swapped. `findClosestName` is too slow for every class page. */
 function isOneTypoApart(one: string, other: string): boolean {
   if (Math.abs(one.length - other.length) > 1) return false
   let same = 0

@@ -2,13 +2,14 @@ import { isTotalInDoubt, type PlaceInTotal, type Total } from '../../contract/sc
 import { NOT_FINAL, type NotFinal, type RosterEntry } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
-import { formatCsvInDialect, type Cell } from '../../grading/csv.ts'
+import type { Cell } from '../../grading/csv.ts'
 import { listUnjoinedEntries } from '../classes/roster.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import type { LearnerFacts } from '../grades/facts.ts'
 import { computeFormerGrades } from '../grades/former-grades.ts'
 import { isDue, isHeld } from '../grades/release.ts'
 import { awaitsMarks, hasOutdatedMark, isPending, loadDropLowest, sumStandings } from '../grades/totals.ts'
+import { csvResponse } from '../http/csv-response.ts'
 import { route, type Call } from '../http/route.ts'
 
 interface Grade {
@@ -93,9 +94,7 @@ const unlessEmpty = (rows: readonly Row[], column: Column): Column[] =>
 
 function toCsvResponse(columns: readonly Column[], rows: readonly Row[]): Response {
   const table = [columns.map(([heading]) => heading), ...rows.map((row) => columns.map(([, cellOf]) => cellOf(row)))]
-  return new Response(formatCsvInDialect({ separator: ',', marked: true, decimal: '.' }, table), {
-    headers: { 'content-type': 'text/csv; charset=utf-8' },
-  })
+  return csvResponse(table)
 }
 
 function toFullCsv(book: Gradebook): Response {

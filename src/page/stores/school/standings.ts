@@ -70,6 +70,10 @@ export const attemptsLeft = ({ attempts, attemptsAllowed, waiting }: LessonStand
 export const awaitsRelease = ({ isHeld, submissions }: OwnStanding): boolean =>
   isHeld === true && submissions.length > 0
 
+/** Whether work that was handed in waits for the grader, an instructor or the release of its result. */
+export const awaitsGrade = (standing: OwnStanding): boolean =>
+  standing.waiting > 0 || standing.doubt !== '' || awaitsRelease(standing)
+
 /** Whether a further submission could raise the grade. */
 export const canImprove = (standing: OwnStanding): boolean =>
   !standing.isPassed &&

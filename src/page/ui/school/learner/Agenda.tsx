@@ -4,7 +4,7 @@ import { isDefenceId } from '../../../../contract/school-defences.ts'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { useAppStores, useProgress, useSettings } from '../../../stores/index.ts'
-import { awaitsRelease, canImprove } from '../../../stores/school/standings.ts'
+import { awaitsGrade, awaitsRelease, canImprove } from '../../../stores/school/standings.ts'
 import cta from '../../course/MainLink.module.css'
 import { nextLesson, getLearnerPath } from '../../course/next-lesson.ts'
 import { usePathName } from '../../course/use-path-name.ts'
@@ -98,11 +98,7 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
       {unsent.length + overdue.length + due.length + defences.length === 0 && (
         <p className={styles.soft}>Nothing is due.</p>
       )}
-      <Group
-        title="Waiting for a grade"
-        lessons={standings.filter((one) => one.waiting > 0 || one.doubt !== '' || awaitsRelease(one))}
-        fact={() => ''}
-      />
+      <Group title="Waiting for a grade" lessons={standings.filter(awaitsGrade)} fact={() => ''} />
       <Group title="Opens next" lessons={closed} most={1} />
       <Group title="No longer in the course" lessons={retired} fact={gradeText} most={Infinity} />
     </>

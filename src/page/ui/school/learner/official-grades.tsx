@@ -4,7 +4,7 @@ import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { countText } from '../../../../views/reducers/index.ts'
 import type { LessonCard } from '../../../stores/contract.ts'
 import type { AppStores, LessonProgress } from '../../../stores/index.ts'
-import { awaitsRelease, canImprove, isPassedButNotHandedIn } from '../../../stores/school/standings.ts'
+import { awaitsGrade, awaitsRelease, canImprove, isPassedButNotHandedIn } from '../../../stores/school/standings.ts'
 import type { LessonMark } from '../../common/school-slots.ts'
 import { Badge } from '../../design/index.ts'
 import { dateText, gradeText } from './grade-text.ts'
@@ -64,7 +64,7 @@ function stateOf(standing: OwnStanding, isChecked: boolean): string {
   if (standing.isSitting) return 'Running'
   if (standing.isPassed) return 'Passed'
   if (hasGrade(standing)) return 'Graded'
-  if (standing.waiting > 0 || standing.doubt !== '' || awaitsRelease(standing)) return 'Handed in'
+  if (awaitsGrade(standing)) return 'Handed in'
   return isChecked ? 'Begun' : 'Not started'
 }
 
