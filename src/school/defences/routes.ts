@@ -64,7 +64,7 @@ export const DEFENCE_ROUTES = [
     method: 'DELETE',
     path: DEFENCE,
     access: 'instructor',
-    what: 'cancelling of a defence',
+    what: 'cancellation of a defence',
     act: cancelDefence,
   }),
   route({

@@ -201,7 +201,7 @@ export const LESSON_ROUTES = [
     method: 'DELETE',
     path: '/api/classes/:class/lessons/:part/:name/withdrawal',
     access: 'instructor',
-    what: 'restoring of a lesson',
+    what: 'restoration of a lesson',
     act: changingLessons((call: Call<'instructor'>, db, lessons) => setWithdrawn(call, db, lessons, null)),
   }),
 ]
