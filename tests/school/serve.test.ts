@@ -62,8 +62,10 @@ it('[SC50] [SC51] [SC57] [SC59] a school has its folder to itself, and survives 
   const resultAt = await handIn(origin, made)
 
   void first.stop('SIGKILL')
-  const second = faultline(serve)
+  fs.writeFileSync(at('not-a-folder'), '')
+  const second = faultline(`${serve} --backups not-a-folder`)
   const again = await second.origin()
+  expect(second.output).toContain('warning: cannot write a backup to not-a-folder')
   expect(fs.statSync(at('data/site/index.html')).mtimeMs).toBe(built)
   await expect.poll(() => resultAt(again), SLOWLY).toMatchObject(GRADED)
   expect(await second.stop()).toBe(0)

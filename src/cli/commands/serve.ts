@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { plural } from '../../lib/plural.ts'
@@ -98,7 +99,8 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   await finishUpgrades(school, say)
   const deleted = await repeatDeletions(school)
   if (deleted > 0) say(`The school has repeated ${plural(deleted, 'deletion')} of accounts that came after its backup.`)
-  await backUpDaily(school, backups)
+  // [SC59] Nothing is about to change, so a full disk for backups is no reason to keep a class out.
+  await backUpDaily(school, backups).catch((error: unknown) => say(`warning: ${getErrorMessage(error)}`))
   running.defer(startPeriodicTask(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
   running.defer(startPeriodicTask(MINUTE, log, 'listing deleted accounts', () => saveDeletions(school, backups)))
   running.defer(() =>

@@ -1,5 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { UsageError } from '../../contract/usage-error.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import { writeBackup } from './write.ts'
@@ -10,7 +12,11 @@ const KEPT = 7
 async function backUp(db: Db, folder: string, kind: string, time: string): Promise<string | undefined> {
   const file = path.join(folder, `${kind}-${time}.backup`)
   if (fs.existsSync(file)) return undefined
-  await writeBackup(db, file)
+  await writeBackup(db, file).catch((error: unknown) => {
+    throw new UsageError(
+      `cannot write a backup to ${folder} (${getErrorMessage(error)}). Free some space there, or name another folder with --backups.`,
+    )
+  })
   const isOfKind = new RegExp(`^${kind}-${time.replaceAll(/\d/g, '\\d')}\\.backup$`)
   const all = fs.readdirSync(folder).filter((name) => isOfKind.test(name))
   for (const name of all.sort().slice(0, -KEPT)) fs.rmSync(path.join(folder, name))
