@@ -48,6 +48,7 @@ test('[SC117] [SC120] [SC152] [SC153] an instructor corrects the groups of a les
   const row = (name: string) => dialog().getByRole('row', { name: `${name}: Your first endpoint` })
   await expect(row('Learner Two')).toContainText(/(\d+) of \1No grade$/)
   await expect(row('Learner Three')).toContainText(/No grade(\d+) of \1$/)
+  await expect(dialog()).toContainText('1 learner will lose a pass.')
   await review(owner, 'regrouping')
   const lesson = dialog().getByRole('checkbox', { name: 'Your first endpoint' })
   await lesson.uncheck()

@@ -11,7 +11,7 @@ const PAUSES = [1000, 3000]
 const UNCONFIRMED =
   'The school has not confirmed this submission. Check your connection, then hand in again: it will count only once.'
 
-const AGAIN = 'These files were not sent yet. Hand in again to send them to that class.'
+const AGAIN = 'These files have not been sent. Hand in again to send them to that class.'
 
 const isUnknown = (error: unknown): boolean =>
   !(error instanceof SchoolError) || error.status === 0 || error.status >= 500

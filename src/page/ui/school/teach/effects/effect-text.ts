@@ -97,7 +97,7 @@ export function listWarnings(learners: readonly LearnerEffect[]): string[] {
   const counts = {
     'will see a result that is held back now': count(({ before, after }) => before?.isHeld && after?.isHeld === false),
     'will no longer see a result': count(({ before, after }) => before?.isHeld === false && after?.isHeld),
-    'will lose a pass': count(({ before, after }) => before?.isPassed && after?.isPassed === false),
+    'will lose a pass': count(({ before, after }) => before?.isPassed && !after?.isPassed),
   }
   return Object.entries(counts).flatMap(([text, many]) => (many === 0 ? [] : `${plural(many, 'learner')} ${text}.`))
 }

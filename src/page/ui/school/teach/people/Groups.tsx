@@ -130,7 +130,7 @@ interface LessonTicksProps {
 
 function hintOf({ isKept, isOver }: GroupLesson): string {
   if (isKept) return 'It has kept earlier groups. Tick it only to replace them with those above.'
-  return isOver ? 'It is over. Tick it only if its groups were wrong.' : 'Untick it if it is finished.'
+  return isOver ? 'It is over. Tick it only if its groups were wrong.' : 'Untick it if the class has finished it.'
 }
 
 /** [SC153] */
@@ -150,7 +150,7 @@ function LessonTicks({ all, chosen, onChange }: LessonTicksProps) {
           }
         />
       ))}
-      <p className={common.soft}>A lesson without a tick keeps the groups that it has now, also for late work.</p>
+      <p className={common.soft}>An unticked lesson keeps its present groups, even for late work.</p>
     </fieldset>
   )
 }
