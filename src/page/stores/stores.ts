@@ -38,6 +38,7 @@ import type { FinishedSitting } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
 import { noteStudyDays, readStudyDays } from './study-days.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
+import { createUnfinished, type UnfinishedStore } from './unfinished/unfinished.ts'
 import type { VersionsStore } from './versions/versions.ts'
 import { getInitialContent, createWorkspace, computeLoss } from './workspace.ts'
 
@@ -70,6 +71,7 @@ export interface AppStores {
   authoring?: () => Promise<{ default: ComponentType }>
   settings: SettingsStore
   progress: ProgressStore
+  unfinished: UnfinishedStore
   answers: AnswerStorage | null
   /** Write and restore a backup of all the learner's work. `warn` is told why a part of it could not be read. */
   saveProgress(warn?: (problem: string) => void): Promise<string>
@@ -161,7 +163,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
       ? null
       : async () => (await import('./hosted-lab.ts')).openHosted(host, joinHost, settings, ports)
 
-  return {
+  const app: AppStores = {
     title: course.title ?? '',
     summary: course.summary ?? '',
     isForClass: isForClass(course),
@@ -173,6 +175,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     school: ports.school ?? null,
     settings,
     progress,
+    unfinished: createUnfinished(() => app, ports),
     answers: ports.answers ?? null,
     async saveProgress(warn = () => {}) {
       await closing
@@ -245,6 +248,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
         (await import('./folder/open.ts')).openFolder(folder, settings, { ...ports, ...ports.ofProjects }),
       ),
   }
+  return app
 }
 
 /** Lets the learner undo the replacement in the lesson, like any other loss. */

@@ -61,7 +61,7 @@ function world(most = 5) {
       return getState
     }
     const progress = () => app.progress.getState().byLesson[lesson.id]!
-    return { defences, daily, start, progress, plan: () => daily.plan(async () => true) }
+    return { app, defences, daily, start, progress, plan: () => daily.plan(async () => true) }
   }
   return { lab, time, draws, tab }
 }
@@ -245,6 +245,20 @@ describe('[DF17] the daily review', () => {
     expect(await plan()).toMatchObject({ today: [], done: 0 })
     expect((await (await tab(passOf('longer'))).plan()).today).toHaveLength(1)
   })
+})
+
+it('[U114] a defence is unfinished from its first challenge until its score is shown', async () => {
+  const { app, start } = await world(2).tab(passOf('mine'))
+  const listed = async () => {
+    await app.unfinished.getState().refresh()
+    return app.unfinished.getState().defences
+  }
+  expect(await listed()).toEqual([])
+  const state = await start()
+  await answerAll(state, APPROVE)
+  expect(await listed()).toEqual([lesson.id])
+  await answerAll(state, APPROVE)
+  expect(await listed()).toEqual([])
 })
 
 it('[DF18] a milestone leads to its defence, until one is finished', () => {

@@ -1,14 +1,11 @@
 import { REPORT_LINES, type SittingRecord } from '../../../contract/sitting.ts'
 import type { BackedUpSitting } from '../progress-file.ts'
 import type { StorePorts } from '../ports.ts'
-import { getSittingDraftId, KeptSitting } from '../sitting/saved-sitting.ts'
+import { getSittingDraftId, KeptSitting, TODAY } from '../sitting/saved-sitting.ts'
 import { STORAGE_FULL_MESSAGE, readDraft, restoreDraft, type DraftPorts } from './drafts.ts'
 import type { SittingOutcome } from './types.ts'
 
 type Ports = DraftPorts & Pick<StorePorts, 'sittings'>
-
-/** The name under which the incident of the day is stored. Other sittings have their lesson's id. */
-export const TODAY = 'today'
 
 export const getSittingName = ({ day, lesson }: SittingRecord): string => (day === undefined ? lesson : TODAY)
 

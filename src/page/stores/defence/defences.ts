@@ -7,7 +7,7 @@ import { recordAttempt, type Item } from '../review/history.ts'
 import { createDefence, type DefenceStore } from './defence.ts'
 import type { DefenceLab } from './lab.ts'
 import { hasOwnPython } from './own-code.ts'
-import { KeptDefence } from './saved-defence.ts'
+import { KeptDefence, nameDefence } from './saved-defence.ts'
 
 export interface Defences {
   /** For challenges that come from elsewhere. `files`: the whole project that has passed. */
@@ -65,7 +65,7 @@ export function createDefences({ progress, loadLesson }: Learner, ports: Ports):
     openLab: ports.openLab,
     open: (lessonId) =>
       open(lessonId, {
-        name: `defence:${lessonId}`,
+        name: nameDefence(lessonId),
         topic: lessonId,
         count: CHALLENGES.short,
         onEnd: async (result) => (result.challenges > 0 ? noteDefence(progress, lessonId, result) : undefined),

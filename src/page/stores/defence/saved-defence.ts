@@ -31,6 +31,13 @@ export type SavedDefence = z.infer<typeof savedSchema>
 
 const entrySchema = z.object({ version: z.literal(1), topic: z.string(), tab: z.string(), defence: savedSchema })
 
+/** The name under which a lesson's defence is stored. */
+export const nameDefence = (lessonId: string): string => `defence:${lessonId}`
+
+/** A defence is stored from its first challenge until the learner has seen its score. */
+export const hasUnfinishedDefence = (storage: SittingStorage, lessonId: string): boolean =>
+  entrySchema.safeParse(storage.read(nameDefence(lessonId))).success
+
 /** `elsewhere`: another tab has taken the defence over. `refused`: the browser's storage is full or blocked. */
 export type Keeping = 'kept' | 'elsewhere' | 'refused'
 

@@ -11,7 +11,7 @@ import { planDailyReview, reachedItems, type Plan } from './schedule.ts'
 import { summariseDay, type DaySummary } from './summary.ts'
 
 /** Whether the lesson still has this question. */
-type IsAsked = (question: Item) => Promise<boolean>
+export type IsAsked = (question: Item) => Promise<boolean>
 
 export interface DailyReview {
   /** False in a site without solutions, and in a course whose lessons have no reviews. */

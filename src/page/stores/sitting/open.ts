@@ -18,9 +18,17 @@ import { addStudyDays, toLocalDay } from '../study-days.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createUi } from '../ui.ts'
 import { createWorkspace, type WorkspaceStore } from '../workspace.ts'
+import { readClock, type Standing } from './clock.ts'
 import { concludeSitting } from './conclude.ts'
 import { recordIncident } from './incident-history.ts'
-import { getSittingDraftId, KeptSitting, type FinishedSitting, type SittingSnapshot } from './saved-sitting.ts'
+import {
+  awaitsResult,
+  getSittingDraftId,
+  KeptSitting,
+  TODAY,
+  type FinishedSitting,
+  type SittingSnapshot,
+} from './saved-sitting.ts'
 import { Session } from './session.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 
@@ -30,6 +38,8 @@ export interface Seat {
   day: string | undefined
   /** `outdated`: the site lacks the edition from which it was drawn. */
   status(): 'none' | 'outdated' | 'begun' | 'over'
+  /** Null if there is no sitting, or if it has its result. */
+  standing(): Standing | null
   /** Null until it is handed in, and for the incident of the day, which counts for nothing. */
   finished(): FinishedSitting | null
   /** [Z12] Ends an outdated sitting at the moment that it had reached, so that it can be saved and graded. */
@@ -55,7 +65,7 @@ export async function createSeat(
 ): Promise<Seat> {
   const { ports } = around
   const day = isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined
-  const storage = new KeptSitting(ports.sittings, isDaily ? 'today' : lesson.id)
+  const storage = new KeptSitting(ports.sittings, isDaily ? TODAY : lesson.id)
   const current = (): SittingSnapshot | null => {
     const kept = storage.read()
     const isOld =
@@ -72,6 +82,12 @@ export async function createSeat(
     void lazyStorage(ports.checkpoints)
       .remove(storage.name)
       .catch(() => {})
+  /** A page asks for the standing every second, and drawing is slow. */
+  const plans = new Map<string, Plan | undefined>()
+  const planOf = ({ record, clock }: SittingSnapshot) => {
+    if (!plans.has(clock.draft)) plans.set(clock.draft, redrawSitting(record, editions)?.plan)
+    return plans.get(clock.draft)
+  }
   return {
     day,
     status() {
@@ -79,6 +95,13 @@ export async function createSeat(
       if (record === undefined) return 'none'
       if (redrawSitting(record, editions) === undefined) return 'outdated'
       return record.handedIn === null ? 'begun' : 'over'
+    },
+    standing() {
+      const kept = current()
+      if (kept === null || !awaitsResult(kept.record)) return null
+      const plan = planOf(kept)
+      if (kept.record.handedIn !== null) return plan ? { state: 'ended' } : null
+      return plan ? readClock(plan, kept.clock, ports.now()) : { state: 'outdated' }
     },
     finished: () => (isDaily ? null : storage.finished()),
     handInAsItStands() {

@@ -13,6 +13,8 @@ export const clockSchema = z.object({
   delivered: z.int(),
   /** Tells the draft of this sitting from those of earlier ones. */
   draft: z.string(),
+  /** Whether it was running in an open page when that last looked after it. */
+  isRunning: z.optional(z.boolean()),
 })
 export type Clock = z.infer<typeof clockSchema>
 
@@ -20,6 +22,12 @@ export interface SittingSnapshot {
   record: SittingRecord
   clock: Clock
 }
+
+/** The name under which the incident of the day is stored. Other sittings have their lesson's id. */
+export const TODAY = 'today'
+
+/** A record gets its hash when a page has played the sitting to its end. */
+export const awaitsResult = ({ handedIn, hash }: SittingRecord): boolean => handedIn === null || hash === ''
 
 /** The id under which the files in a sitting's editor are stored. */
 export const getSittingDraftId = ({ record, clock }: SittingSnapshot): string => `${record.lesson}@${clock.draft}`

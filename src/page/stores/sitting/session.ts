@@ -23,6 +23,7 @@ import { isLive, type RunState } from '../run/state.ts'
 import { createRun, type RunControl } from '../run/index.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { Checkpoints, type WhyReplayed } from './checkpoints.ts'
+import { ASLEEP, computePauseLeft } from './clock.ts'
 import { deploy, deployedFiles } from './deploy.ts'
 import { listDeployments } from './deployments.ts'
 import type { Clock, SittingSnapshot, KeptSitting } from './saved-sitting.ts'
@@ -34,8 +35,6 @@ import { isMachineFailure } from '../../../contract/machine-failure.ts'
 
 /** The most milliseconds between two saves of the clock. */
 const TICK = 500
-/** If the page has not run for so many milliseconds, the computer was asleep. */
-const ASLEEP = 5000
 const REAL_TIME: Pace = { mode: 'paced', speed: 1 }
 const NOT_STORED = 'The browser does not store this sitting, so it is lost if this tab closes.'
 const ONLY_WHILE_RUNNING = 'You can act on the platform only while the clock runs.'
@@ -189,6 +188,7 @@ export class Session {
   dispose(): void {
     this.#tick()
     this.#cancelTick()
+    if (this.#isActive) this.#inputs.storage.writeClock({ ...this.#clock, isRunning: false })
     this.#checkpoints.stop()
     for (const stop of this.#unsubscribe) stop()
     this.run.dispose()
@@ -438,8 +438,7 @@ export class Session {
   }
 
   #pauseLeft(): number {
-    const { pause } = this.#inputs.plan.rules
-    return pause === null ? Infinity : Math.max(0, pause * 60_000 - this.#clock.paused)
+    return computePauseLeft(this.#inputs.plan, this.#clock)
   }
 
   /** Returns the virtual time that passes because the pause is used up. */
@@ -457,7 +456,8 @@ export class Session {
     const passed = Math.max(0, wall - this.#clock.seen)
     const stood = Math.max(0, passed - (this.#now - this.#clock.now) / MS)
     const lost = phase === 'paused' || (phase === 'running' && passed > ASLEEP) ? this.#spendPause(stood) : 0
-    this.#clock = { ...this.#clock, seen: wall, now: Math.max(this.#now + lost, phase === 'catching-up' ? goal : 0) }
+    const now = Math.max(this.#now + lost, phase === 'catching-up' ? goal : 0)
+    this.#clock = { ...this.#clock, seen: wall, now, isRunning: phase !== 'paused' }
     const isStored = this.#inputs.storage.writeClock(this.#clock)
     const left = this.#pauseLeft()
     const { notice } = this.store.getState()

@@ -6,7 +6,9 @@ import { isComplete, useProgress } from '../../stores/index.ts'
 import type { PathName } from '../../stores/settings.ts'
 import { useSchoolSlots, type LessonMark } from '../common/school-slots.ts'
 import styles from './LessonRow.module.css'
+import { hasBegun } from './result-text.ts'
 import { usePathName } from './use-path-name.ts'
+import { useUnfinished } from './use-unfinished.ts'
 
 /** A lesson in a list of lessons. */
 export function LessonRow({ card }: { card: LessonCard }) {
@@ -40,13 +42,22 @@ function asideText({ isOfClass, isOptional, isFurther, isInShortCourse }: Lesson
   return isFurther ? 'Further study' : ''
 }
 
+/** How full the ring of a started lesson is before any check has passed. */
+const STARTED = 0.05
+
 /** A ring that fills with every passed check, and becomes a tick when all have passed. */
 function LessonState({ id, mark }: { id: string; mark: LessonMark | undefined }) {
   const progress = useProgress((state) => state.byLesson[id])
   const passed = progress?.passed.length ?? 0
   const total = progress?.total ?? 0
-  const words = mark?.words ?? (total === 0 ? 'Not started' : `${passed} of ${total} checks passed`)
-  const share = mark?.share ?? passed / total
+  const isUnfinished = useUnfinished(
+    ({ lessons, sittings }) =>
+      lessons.includes(id) || sittings.some(({ lessonId, isDaily }) => lessonId === id && !isDaily),
+  )
+  const isStarted = isUnfinished || hasBegun(progress)
+  const words =
+    mark?.words ?? (total > 0 ? `${passed} of ${total} checks passed` : isStarted ? 'Started' : 'Not started')
+  const share = mark?.share ?? (passed > 0 ? passed / total : isStarted ? STARTED : 0)
   return (
     <>
       {isComplete(progress) ? (

@@ -49,16 +49,20 @@ export function findPositionOnPath(
 /**
  * Returns the lesson that Continue opens: the one where the learner stopped, or the first unfinished one if that is
  * done. A lesson that was only looked at does not count, unless it is the very first, and nothing else is begun.
+ * `edited`: the lessons that have edits, which need not have a result.
  */
 export function nextLesson(
   cards: readonly LessonCard[],
   last: string,
   byLesson: Readonly<Record<string, LessonProgress>>,
+  edited: readonly string[] = [],
 ): LessonCard | undefined {
   const ordered = sortLessonCards(cards)
   const open = (card: LessonCard) => !isComplete(byLesson[card.id])
   const isBegun = (card: LessonCard) =>
-    byLesson[card.id] !== undefined || (card === ordered[0] && Object.keys(byLesson).length === 0)
+    byLesson[card.id] !== undefined ||
+    edited.includes(card.id) ||
+    (card === ordered[0] && Object.keys(byLesson).length + edited.length === 0)
   const left = ordered.find((card) => card.id === last && isBegun(card))
   if (left !== undefined && open(left)) return left
   const due = selectCountedLessons(ordered).filter(open)

@@ -9,7 +9,7 @@ import type { DaySummary } from '../../stores/review/summary.ts'
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
-import { extractQuestionHtml } from '../lesson/missed-questions.ts'
+import { useIsAsked } from '../home/use-is-asked.ts'
 import { Ending } from './Ending.tsx'
 import { LessonLink } from '../review/LessonLink.tsx'
 import { Loaded } from '../review/Loaded.tsx'
@@ -22,17 +22,17 @@ const DailyChallenge = lazy(() => import('./DailyChallenge.tsx'))
 /** [RV5] Ten minutes of pull requests, missed questions and the learner's own code. */
 export default function ReviewPage() {
   useTitle('Daily review')
-  const { dailyReview, loadLesson } = useAppStores()
+  const { dailyReview } = useAppStores()
+  const isAsked = useIsAsked()
   const isLoaded = useProgress((progress) => progress.loaded)
   const problem = useProgress((progress) => progress.problem)
   /** A new round plans again. */
   const [round, setRound] = useState({ number: 0, isExtra: false })
   const load = useCallback(async () => {
     const daily = await dailyReview!()
-    const isAsked = async ({ lessonId, name }: Item) => extractQuestionHtml(await loadLesson(lessonId), name) !== null
     const [plan, summary] = await Promise.all([daily.plan(isAsked), daily.summarise(isAsked)])
     return { daily, plan, summary }
-  }, [dailyReview, loadLesson])
+  }, [dailyReview, isAsked])
   const again = (isExtra: boolean) => setRound({ number: round.number + 1, isExtra })
   return (
     <>

@@ -10,6 +10,7 @@ import { NextMilestone } from './NextMilestone.tsx'
 import { Resume } from './Resume.tsx'
 import { ReviewsDue } from './ReviewsDue.tsx'
 import { StudyDays } from './StudyDays.tsx'
+import { Unfinished } from './Unfinished.tsx'
 
 /** [D29] The top of the first page, for a learner who has begun. In a class, its agenda takes the milestone's place. */
 export function Home() {
@@ -32,6 +33,7 @@ export function Home() {
       </p>
       <TestedOut cards={cards} className={styles.standing} />
       {nextStep}
+      <Unfinished besidesNext={!agenda} />
       <div className={styles.cards}>
         {agenda ? <div className={styles.agenda}>{agenda}</div> : <Resume />}
         <ReviewsDue />

@@ -1,20 +1,23 @@
 import { useCallback } from 'react'
 import { Link } from 'wouter'
-import { useAppStores, useProgress } from '../../stores/index.ts'
 import { useLoaded } from '../common/use-loaded.ts'
+import { useUnfinished } from '../course/use-unfinished.ts'
 import styles from './Home.module.css'
 
 /** What the daily review has for today. */
 export function ReviewsDue() {
-  const stores = useAppStores()
-  const byLesson = useProgress((progress) => progress.byLesson)
+  const review = useUnfinished((unfinished) => unfinished.review)
   const { data: due, problem } = useLoaded(
-    useCallback(async () => (await import('./reviews-due.ts')).describeReviews(stores, byLesson), [stores, byLesson]),
+    useCallback(
+      async () =>
+        review === null || review === 'failed' ? undefined : (await import('./reviews-due.ts')).reviewsText(review),
+      [review],
+    ),
   )
   return (
     <section aria-labelledby="reviews">
       <h2 id="reviews">Daily review</h2>
-      {problem !== '' ? (
+      {problem !== '' || review === 'failed' ? (
         <p>Your reviews could not be loaded. Reload the page to try again.</p>
       ) : due === undefined ? (
         <p>Looking for today’s items…</p>

@@ -1,8 +1,8 @@
-import { useState } from 'react'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { toLocalDay } from '../../stores/study-days.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { dateText } from '../course/dates.ts'
+import { useUnfinished } from '../course/use-unfinished.ts'
 import styles from './Home.module.css'
 import { listRecentDays, listStudyDays } from './study-calendar.ts'
 
@@ -12,7 +12,9 @@ const WEEKS = 4
 export function StudyDays() {
   const { studyDays } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const [recent] = useState(() => listRecentDays(Date.now(), WEEKS))
+  const today = useUnfinished((unfinished) => unfinished.today)
+  // Without a time zone, this is noon on that date wherever the learner is.
+  const recent = listRecentDays(Date.parse(`${today}T12:00`), WEEKS)
   const days = listStudyDays(studyDays(), Object.values(byLesson))
   const studied = recent.filter((day) => days.includes(toLocalDay(day)))
   return (

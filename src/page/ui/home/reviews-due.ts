@@ -1,4 +1,3 @@
-import type { AppStores, LessonProgress } from '../../stores/index.ts'
 import { formatDay, MINUTES, type Plan } from '../../stores/review/schedule.ts'
 import { countText } from '../../../views/reducers/units.ts'
 
@@ -6,22 +5,6 @@ interface ReviewsText {
   figure: string
   detail: string
   isDue: boolean
-}
-
-/** Plans the review as its own page does, so that both count the same items. */
-export async function describeReviews(
-  { dailyReview, loadLesson }: AppStores,
-  byLesson: Readonly<Record<string, LessonProgress>>,
-): Promise<ReviewsText> {
-  // Without results there is nothing to plan, and no need to download the reviews.
-  if (Object.keys(byLesson).length === 0) return reviewsText({ today: [], more: [], done: 0, next: null })
-  const plan = await (
-    await dailyReview!()
-  ).plan(async ({ lessonId, name }) => {
-    const { extractQuestionHtml } = await import('../lesson/missed-questions.ts')
-    return extractQuestionHtml(await loadLesson(lessonId), name) !== null
-  })
-  return reviewsText(plan)
 }
 
 /** It names only what fits into today, because a backlog would be a reproach. */

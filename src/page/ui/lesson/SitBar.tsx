@@ -1,5 +1,7 @@
 import { useLesson, useProgress } from '../../stores/index.ts'
 import { useSchoolSlots } from '../common/school-slots.ts'
+import { sittingText } from '../course/sitting-text.ts'
+import { useUnfinished, useWatchUnfinished } from '../course/use-unfinished.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd } from '../design/index.ts'
 import styles from './CheckBar.module.css'
@@ -13,13 +15,21 @@ export function SitBar() {
   const { id, minutes, sitting } = useLesson()
   const best = useProgress((progress) => progress.byLesson[id])
   const { isSitting } = useSchoolSlots()
+  useWatchUnfinished()
+  const begun = useUnfinished(({ sittings }) => sittings.find(({ lessonId, isDaily }) => lessonId === id && !isDaily))
+  const noun = sitting?.count === 1 ? 'drill' : 'exam'
+  const isOver = begun?.state === 'ended' || begun?.state === 'outdated'
   return (
     <div className={styles.bar}>
       <Button variant="primary" onPress={() => command('sit')}>
-        {isSitting ? 'Continue the exam' : `Start the ${sitting?.count === 1 ? 'drill' : 'exam'}…`}
+        {isSitting || begun ? `${isOver ? 'Open' : 'Continue'} the ${noun}` : `Start the ${noun}…`}
       </Button>
       <div className={styles.outcome}>
-        {best?.total ? `Your best: ${best.points} of ${best.pointsMax}` : `${minutes} minutes`}
+        {begun
+          ? sittingText(begun)
+          : best?.total
+            ? `Your best: ${best.points} of ${best.pointsMax}`
+            : `${minutes} minutes`}
       </div>
       <Kbd keys="Ctrl+Enter" />
     </div>

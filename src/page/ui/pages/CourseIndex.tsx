@@ -8,10 +8,12 @@ import { CourseHeader } from '../course/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
 import { groupByPart } from '../course/lesson-position.ts'
 import { usePathName } from '../course/use-path-name.ts'
+import { useWatchUnfinished } from '../course/use-unfinished.ts'
 import { AfterFrames } from '../home/AfterFrames.tsx'
 import { Home } from '../home/Home.tsx'
 import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
+import { useIsAsked } from '../home/use-is-asked.ts'
 import { useLoaded } from '../common/use-loaded.ts'
 import { Welcome } from '../home/Welcome.tsx'
 import { PuzzleInvitation } from '../home/PuzzleInvitation.tsx'
@@ -28,6 +30,7 @@ async function loadList() {
 export function CourseIndex() {
   useTitle('')
   const parts = groupByPart(useAppStores().cards)
+  useWatchUnfinished(useIsAsked())
   const hasBegun = useHasBegun()
   const name = usePathName()
   // While the site loads, the page appears piece by piece, from the top. Later it appears at once.

@@ -8,6 +8,7 @@ import { groupByPart } from '../course/lesson-position.ts'
 import { TestOut } from '../course/TestOut.tsx'
 import { onPath, usePath } from '../course/use-path.ts'
 import { useGlossary } from '../course/use-glossary.ts'
+import { useWatchUnfinished } from '../course/use-unfinished.ts'
 import cta from '../course/MainLink.module.css'
 import { Sections } from '../lesson/LessonText.tsx'
 import prose from '../lesson/Prose.module.css'
@@ -22,6 +23,7 @@ export function PartPage({ part: id }: { part: string }) {
   const part = groupByPart(cards).find((one) => one.id === id)
   const opening = useGlossary()?.openings.find((one) => one.part === id)
   const { path } = usePath()
+  useWatchUnfinished()
   useTitle(part?.title ?? '')
   if (part === undefined) return <NotFound what="This part" />
   const own = onPath(path, part.cards)

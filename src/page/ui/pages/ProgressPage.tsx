@@ -18,21 +18,26 @@ import { hasBegun } from '../course/result-text.ts'
 import { onPath, useNextLesson, usePath } from '../course/use-path.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { useTitle } from '../common/use-title.ts'
+import { useUnfinished, useWatchUnfinished } from '../course/use-unfinished.ts'
+import { ReviewsDue } from '../home/ReviewsDue.tsx'
+import { Unfinished } from '../home/Unfinished.tsx'
+import { useIsAsked } from '../home/use-is-asked.ts'
 import { MemorySection } from '../memory/MemorySection.tsx'
-import { ReviewSection } from '../review/ReviewSection.tsx'
 import styles from './ProgressPage.module.css'
 
 /** [U42] Shows how far the learner is and what comes next, and lets them back up their work. */
 export function ProgressPage() {
   useTitle('Your progress')
+  useWatchUnfinished(useIsAsked())
   const { cards } = useAppStores()
-  const isLoaded = useProgress((progress) => progress.loaded)
+  const isLoaded = useUnfinished((unfinished) => unfinished.isLoaded)
   const sittings = sortLessonCards(cards).filter(({ isSitting }) => isSitting)
   return (
     <>
       <CourseHeader />
       <main className={styles.main}>
         <h1>Your progress</h1>
+        <Unfinished besidesNext />
         {isLoaded && (
           <div className={styles.columns}>
             <Summary />
@@ -47,7 +52,7 @@ export function ProgressPage() {
             </div>
             <div className={styles.side}>
               <CertificateSection />
-              <ReviewSection />
+              <ReviewsDue />
               <BackupSection />
               <MemorySection />
               {cards.some(({ daily }) => daily) && <Incidents />}
@@ -95,6 +100,7 @@ function NextStep() {
   const byLesson = useProgress((progress) => progress.byLesson)
   const name = usePathName()
   const next = useNextLesson()
+  const hasEdits = useUnfinished(({ lessons }) => lessons.length > 0)
   if (next === undefined)
     return (
       <section className={styles.next} aria-labelledby="next">
@@ -115,7 +121,7 @@ function NextStep() {
       <p>
         {name === 'short' ? place : `Part ${next.part.order}, ${place.toLowerCase()}`} · {next.minutes} min
       </p>
-      {Object.keys(byLesson).length === 0 ? (
+      {Object.keys(byLesson).length === 0 && !hasEdits ? (
         <StartButton first={next} />
       ) : (
         <Link href={`/lesson/${next.id}`} className={cta.link}>

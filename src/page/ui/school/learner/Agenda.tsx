@@ -8,6 +8,7 @@ import { awaitsGrade, awaitsRelease, canImprove } from '../../../stores/school/s
 import cta from '../../course/MainLink.module.css'
 import { nextLesson, getLearnerPath } from '../../course/next-lesson.ts'
 import { usePathName } from '../../course/use-path-name.ts'
+import { useUnfinished } from '../../course/use-unfinished.ts'
 import { Button, Mark } from '../../design/index.ts'
 import { workAddress } from '../defences/addresses.ts'
 import { useCurrentClass } from '../use-school.ts'
@@ -86,6 +87,12 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
   const retired = standings.filter(({ isRetired }) => isRetired)
   return (
     <>
+      <Group
+        title="Running now"
+        lessons={standings.filter(({ isSitting }) => isSitting)}
+        fact={() => 'Its clock does not wait for you.'}
+        isUrgent
+      />
       <Group title="Passed, but not handed in" lessons={unsent} isUrgent />
       <Group title="Overdue" lessons={overdue} isUrgent />
       <Group title="Due next" lessons={due} />
@@ -141,6 +148,7 @@ export function NextStep({ unsent: [unsent] }: Props) {
   const present = useCurrentClass()
   const byLesson = useProgress((progress) => progress.byLesson)
   const last = useSettings((settings) => settings.lastLesson)
+  const edited = useUnfinished(({ lessons }) => lessons)
   const pathName = usePathName()
   const isSettled = (id: string) => standings.some((one) => one.lesson === id && !isToDo(one))
   const next = nextLesson(
@@ -152,13 +160,14 @@ export function NextStep({ unsent: [unsent] }: Props) {
     ),
     last,
     byLesson,
+    edited,
   )
   const [href, action, text] = unsent
     ? [`/lesson/${unsent.lesson}`, 'Hand in', unsent.title]
     : next
       ? [
           `/lesson/${next.id}`,
-          Object.keys(byLesson).length === 0 ? 'Start' : 'Continue',
+          Object.keys(byLesson).length + edited.length === 0 ? 'Start' : 'Continue',
           `${next.title} · ${next.minutes} min`,
         ]
       : [

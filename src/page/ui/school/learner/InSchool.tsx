@@ -6,6 +6,7 @@ import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { AppStoresProvider, pageTimers, useAppStores, useProgress } from '../../../stores/index.ts'
 import { createStandings } from '../../../stores/school/standings.ts'
 import { SchoolSlotsContext, type SchoolSlots } from '../../common/school-slots.ts'
+import { useUnfinished } from '../../course/use-unfinished.ts'
 import { persistentToast } from '../../design/index.ts'
 import { Message } from '../../pages/Message.tsx'
 import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
@@ -80,6 +81,7 @@ function WithStandings({
     () => (isOfficial ? officialStores(stores, standings ?? [], byLesson) : stores),
     [isOfficial, stores, standings, byLesson],
   )
+  const edited = useUnfinished(({ lessons }) => lessons)
   const unsent = listUnsubmittedLessons(stores.cards, standings ?? [], byLesson)
   const slots: SchoolSlots = {
     handIn: <HandIn />,
@@ -92,7 +94,7 @@ function WithStandings({
     ...(isOfficial && {
       agenda: <Agenda unsent={unsent} />,
       nextStep: <NextStep unsent={unsent} />,
-      marks: buildLessonMarks(stores.cards, standings ?? [], byLesson, unsent),
+      marks: buildLessonMarks(stores.cards, standings ?? [], byLesson, unsent, edited),
     }),
   }
   const [location] = useLocation()

@@ -44,13 +44,14 @@ export function buildLessonMarks(
   standings: readonly OwnStanding[],
   checked: ByLesson,
   unsent: readonly OwnStanding[],
+  edited: readonly string[] = [],
 ): Record<string, LessonMark> {
   const markOf = ({ id, points }: LessonCard): LessonMark => {
     const own = standings.find(({ lesson }) => lesson === id)
     if (own === undefined) return { share: 0, words: 'Grade not known', points: countText(points, 'point'), note: null }
     return {
       share: Math.min(1, (own.points ?? 0) / own.pointsMax),
-      words: stateOf(own, id in checked),
+      words: stateOf(own, id in checked || edited.includes(id)),
       points: hasGrade(own) ? gradeText(own) : countText(own.pointsMax, 'point'),
       note: <Note standing={own} isUnsent={unsent.includes(own)} />,
     }
@@ -60,12 +61,12 @@ export function buildLessonMarks(
 
 const hasGrade = ({ points, isExcused }: OwnStanding): boolean => points !== null || isExcused
 
-function stateOf(standing: OwnStanding, isChecked: boolean): string {
+function stateOf(standing: OwnStanding, isBegun: boolean): string {
   if (standing.isSitting) return 'Running'
   if (standing.isPassed) return 'Passed'
   if (hasGrade(standing)) return 'Graded'
   if (awaitsGrade(standing)) return 'Handed in'
-  return isChecked ? 'Begun' : 'Not started'
+  return isBegun ? 'Begun' : 'Not started'
 }
 
 function badgeOf(standing: OwnStanding, isUnsent: boolean): ReactNode {

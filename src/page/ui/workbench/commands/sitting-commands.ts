@@ -20,7 +20,7 @@ export function adaptCommandsToSitting(
     return [
       {
         id: 'sit',
-        title: `Start the ${lesson.sitting.count === 1 ? 'drill' : 'exam'}…`,
+        title: `Start or continue the ${lesson.sitting.count === 1 ? 'drill' : 'exam'}`,
         group: 'Lab',
         keys: 'Ctrl+Enter',
         run: () => page.goTo(`/sitting/${lesson.id}`),

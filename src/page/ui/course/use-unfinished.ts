@@ -1,0 +1,23 @@
+import { useEffect } from 'react'
+import { useStore } from 'zustand/react'
+import { useAppStores } from '../../stores/index.ts'
+import type { IsAsked } from '../../stores/review/daily-review.ts'
+import type { UnfinishedState } from '../../stores/unfinished/unfinished.ts'
+
+/** It is up to date only in a page that calls `useWatchUnfinished`. */
+export const useUnfinished = <T>(select: (state: UnfinishedState) => T): T =>
+  useStore(useAppStores().unfinished, select)
+
+/** [U114] Follows the clock, the learner's results and what they do in other tabs. `isAsked` must not change. */
+export function useWatchUnfinished(isAsked?: IsAsked): void {
+  const { unfinished } = useAppStores()
+  useEffect(() => {
+    const refresh = () => void unfinished.getState().refresh(isAsked)
+    const stop = unfinished.getState().watch(isAsked)
+    addEventListener('focus', refresh)
+    return () => {
+      removeEventListener('focus', refresh)
+      stop()
+    }
+  }, [unfinished, isAsked])
+}
