@@ -57,7 +57,7 @@ export function candidate(given = lesson) {
         timers.pass(500)
       }
     }
-    return { ...stores, app, seat, runtime, runTo, arrive, pass, kill: end, state: () => stores.sitting!.getState() }
+    return { ...stores, app, seat, timers, runtime, runTo, arrive, pass, kill: end, state: () => stores.sitting!.getState() }
   }
   return {
     tab,
