@@ -5,6 +5,8 @@ import type { SittingStorage } from '../ports.ts'
 export const clockSchema = z.object({
   /** Virtual ns that the sitting has reached. */
   now: z.number(),
+  /** The candidate has paused it, and has not resumed. */
+  isPaused: z.optional(z.boolean()),
   /** When a page last looked after it, in ms since 1970. */
   seen: z.number(),
   /** Milliseconds of pause so far. */

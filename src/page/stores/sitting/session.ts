@@ -291,8 +291,23 @@ export class Session {
   }
 
   #enter(phase: Phase): void {
-    this.store.setState({ phase, ...(phase === 'running' ? { replaying: '' } : {}) })
+    const hasArrived = phase === 'running' || phase === 'paused'
+    if (hasArrived) this.#keepPause(phase === 'paused')
+    this.store.setState({ phase, ...(hasArrived ? { replaying: '' } : {}) })
     this.#steer()
+  }
+
+  /** [Z20] A pause outlasts this page and its lab, so it is stored at once. */
+  #keepPause(isPaused: boolean): void {
+    this.#clock = { ...this.#clock, isPaused, isRunning: !isPaused }
+    this.#inputs.storage.writeClock(this.#clock)
+  }
+
+  /** [Z20] While the lab cannot run, neither the time nor the pause is spent, also if the page is then reloaded. */
+  #standStill(): void {
+    this.#clock = { ...this.#clock, seen: this.#ports.now(), isRunning: false }
+    this.#inputs.storage.writeClock(this.#clock)
+    this.#cancelTick = this.#ports.timers.after(TICK, () => this.#tick())
   }
 
   #handIn(): void {
@@ -394,7 +409,8 @@ export class Session {
     const { status, pace } = this.run.store.getState()
     if (!isLive({ status })) return
     if (phase === 'hands-off' && status === 'paused' && this.#now >= goal) return void this.#end()
-    if (phase === 'catching-up' && this.#now >= goal) return this.#enter('running')
+    if (phase === 'catching-up' && this.#now >= goal)
+      return this.#enter(this.#clock.isPaused && this.#pauseLeft() > 0 ? 'paused' : 'running')
     if (phase === 'running' && this.#now >= this.#inputs.plan.limit) return this.#handIn()
     const wanted: Pace =
       phase === 'running' ? REAL_TIME : phase === 'paused' ? { mode: 'paused' } : { mode: 'until', t: goal }
@@ -450,6 +466,7 @@ export class Session {
 
   #tick(): void {
     this.#cancelTick()
+    if (this.#state.phase === 'stuck') return this.#standStill()
     if (!this.#isActive) return
     const { phase, goal } = this.#state
     const wall = this.#ports.now()
