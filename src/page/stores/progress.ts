@@ -4,7 +4,8 @@ import { summariseChecks } from './check-summary.ts'
 import type { ChecksState } from './checks.ts'
 import type { LessonCard, Verdict } from './contract.ts'
 import { supersedesScore, rescoreProgress } from './earlier-scores.ts'
-import type { LessonProgress, PassedWork, ProgressStorage } from './ports.ts'
+import { retrier } from './persist/retry.ts'
+import type { LessonProgress, PassedWork, ProgressStorage, Timers } from './ports.ts'
 import { deriveSplitPasses } from './split-lesson-passes.ts'
 
 export interface ProgressState {
@@ -28,11 +29,15 @@ export interface ProgressState {
 
 export type ProgressStore = StoreApi<ProgressState>
 
-/** The learner's best result in each lesson. The learner can change it, so a grade or a certificate is graded again. */
+/**
+ * The learner's best result in each lesson. The learner can change it, so a grade or a certificate is graded again.
+ * With `timers`, results that the browser refuses are stored once it has room again.
+ */
 export function createProgress(
   storage: ProgressStorage,
   now: () => number,
   cards: readonly LessonCard[] = [],
+  timers?: Timers,
 ): ProgressStore {
   const read = async (): Promise<LessonProgress[]> =>
     (await storage.load()).map((stored) => rescoreProgress(stored, cards))
@@ -43,16 +48,31 @@ export function createProgress(
       set({ byLesson: { ...get().byLesson, [progress.lessonId]: best } })
       return best
     }
+    /** The lessons whose results the browser has refused. */
+    const unstored = new Set<string>()
+    let isUnread = false
+    const retry = timers && retrier(timers, storeRefused)
+    const report = (): void => {
+      const problem = isUnread || unstored.size > 0 ? NOT_STORED : ''
+      if (problem !== get().problem) set({ problem })
+      if (problem !== '') retry?.soon()
+    }
+    async function storeRefused(): Promise<void> {
+      if (isUnread) await get().load()
+      await Promise.all([...unstored].map((lessonId) => keep(get().byLesson[lessonId]!)))
+    }
     const keep = async (progress: LessonProgress): Promise<void> => {
+      const { lessonId } = progress
       take(progress)
-      // Another tab may have stored a result for this lesson, so read it before replacing it.
-      const stored = (await read().catch(() => [])).find(({ lessonId }) => lessonId === progress.lessonId)
-      const best = take(stored === undefined ? progress : bestOf(stored, progress, cards))
       try {
-        await storage.save(best)
+        // Another tab may have stored a result for this lesson, so read it before replacing it.
+        const stored = (await read()).find((one) => one.lessonId === lessonId)
+        await storage.save(take(stored === undefined ? progress : bestOf(stored, progress, cards)))
+        unstored.delete(lessonId)
       } catch {
-        set({ problem: NOT_STORED })
+        unstored.add(lessonId)
       }
+      report()
     }
     // These are stored, because a later pass of the first half alone can replace the one of the whole lesson.
     const keepSecondHalves = async (results: readonly LessonProgress[]): Promise<void> => {
@@ -71,9 +91,10 @@ export function createProgress(
       problem: '',
       async load() {
         const stored = await read().catch(() => null)
-        const problem = stored === null ? NOT_STORED : ''
+        isUnread = stored === null
         const byLesson = Object.fromEntries((stored ?? []).map((progress) => [progress.lessonId, progress]))
-        set({ loaded: true, byLesson: { ...byLesson, ...get().byLesson }, problem })
+        set({ loaded: true, byLesson: { ...byLesson, ...get().byLesson } })
+        report()
         await keepSecondHalves(stored ?? [])
       },
       async refresh() {

@@ -136,7 +136,7 @@ const transfer = () => import('./progress-transfer.ts')
 
 export function createStores(course: Course, ports: StorePorts): AppStores {
   const settings = createSettings(ports.settings)
-  const progress = createProgress(ports.progress, ports.now, course.cards)
+  const progress = createProgress(ports.progress, ports.now, course.cards, ports.timers)
   noteStudyDays(progress, ports.sittings, ports.now)
   /** A lesson opens only after the last one has been saved, because both may be the same lesson. */
   let closing: Promise<void> = Promise.resolve()

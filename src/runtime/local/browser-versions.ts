@@ -1,3 +1,5 @@
+import { isIPad } from '../../lib/device.ts'
+
 export type Device = Partial<Pick<Navigator, 'userAgent' | 'maxTouchPoints'>>
 
 const APPLE = 27
@@ -16,10 +18,10 @@ export const FIRST_VERSIONS = [
 
 /** [K6] Tells somebody whose browser lacks a feature which version they need. */
 export function versionAdvice({ userAgent = '', maxTouchPoints = 0 }: Device = {}): string {
-  // An iPad calls itself a Mac by default. Neither device reveals its system's real version.
-  const isIPad = userAgent.includes('iPad') || (userAgent.includes('Macintosh') && maxTouchPoints > 1)
-  if (isIPad || /iPhone|iPod/.test(userAgent))
-    return `Labs need ${isIPad ? 'iPadOS' : 'iOS'} ${APPLE} or later, whichever browser you use: update the system in Settings. Lockdown Mode must be off for this site.`
+  const isTablet = isIPad({ userAgent, maxTouchPoints })
+  // Neither device reveals its system's real version.
+  if (isTablet || /iPhone|iPod/.test(userAgent))
+    return `Labs need ${isTablet ? 'iPadOS' : 'iOS'} ${APPLE} or later, whichever browser you use: update the system in Settings. Lockdown Mode must be off for this site.`
   for (const { name, first, pattern } of FIRST_VERSIONS) {
     const version = pattern.exec(userAgent)?.[1]
     if (version === undefined) continue

@@ -311,8 +311,8 @@ describe('two tabs on one lesson', () => {
       await settle()
       expect(a.state().files['orders/main.py']).toBe(keep ? 'mine' : 'theirs')
       expect(browser.drafts.stored.get(lesson.id)?.edits).toEqual({ 'orders/main.py': keep ? 'mine' : 'theirs' })
-      expect(a.state().hold).toBe(keep ? 'editing' : 'reading')
-      expect(a.state().lost.map(({ before }) => before)).toEqual(keep ? [] : [{ 'orders/main.py': 'mine' }])
+      expect(a.state().hold).toBe('editing')
+      expect(a.state().lost.map(({ before }) => before)).toEqual([{ 'orders/main.py': keep ? 'theirs' : 'mine' }])
     }
   })
 

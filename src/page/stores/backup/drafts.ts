@@ -1,5 +1,5 @@
-import { isSameContent } from '../files.ts'
 import { loadDraft } from '../persist/autosave.ts'
+import { hasSameEdits } from '../persist/journal-steps.ts'
 import { replaceDraft } from '../persist/replace-draft.ts'
 import type { Draft } from '../persist/types.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
@@ -37,6 +37,3 @@ export function draftsFromPassedWork(lessons: readonly LessonProgress[], drafts:
     return [{ lessonId, version: 0, edits: work.edits, open, active: open[0] ?? '' }]
   })
 }
-
-export const hasSameEdits = (a: Draft['edits'], b: Draft['edits']): boolean =>
-  Object.keys({ ...a, ...b }).every((path) => isSameContent(a[path], b[path]))

@@ -2,8 +2,11 @@ import { computeFileEdits } from '../files.ts'
 import type { Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
 import { getInitialContent, computeLoss, type WorkspaceState, type WorkspaceStore } from '../workspace.ts'
-import { applyJournalSteps, diffDrafts } from './journal-steps.ts'
+import { isConnectionLost } from './connection.ts'
+import { applyJournalSteps, diffDrafts, hasSameEdits } from './journal-steps.ts'
 import { keepDesign } from './keep-design.ts'
+import { Ownership } from './ownership.ts'
+import { retrier } from './retry.ts'
 import type { Draft, JournalContent, TabMessage } from './types.ts'
 
 /** How long (ms) an edit waits for the next one before it is saved, and how long at most during steady typing. */
@@ -17,7 +20,7 @@ export interface Autosave {
   flushNow(): void
   /** Takes over editing; the other tab becomes read-only. */
   takeOver(): Promise<void>
-  /** Drops this tab's unsaved edits, shows the other tab's version, and stays read-only. */
+  /** Shows the other tab's version instead of this tab's unsaved edits, which can be brought back. */
   yieldToOther(): Promise<void>
   /** Saves unsaved edits and closes the lesson. */
   dispose(): Promise<void>
@@ -55,12 +58,13 @@ export async function loadDraft(
   } catch (error) {
     problem = describeStorageError(error)
   }
-  return { draft: journalled === null ? stored : withJournal(stored, lessonId, journalled), stored, problem }
+  return { draft: withJournal(stored, lessonId, journalled), stored, problem }
 }
 
 const nothing = (lessonId: string): Draft => ({ lessonId, version: 0, edits: {}, open: [], active: '' })
 
-function withJournal(stored: Draft | null, lessonId: string, journalled: JournalContent): Draft | null {
+function withJournal(stored: Draft | null, lessonId: string, journalled: JournalContent | null): Draft | null {
+  if (journalled === null) return stored
   const from = stored ?? nothing(lessonId)
   const latest = 'edits' in journalled ? journalled : applyJournalSteps(from, journalled)
   return latest.version > from.version ? { ...latest, version: from.version } : stored
@@ -68,7 +72,8 @@ function withJournal(stored: Draft | null, lessonId: string, journalled: Journal
 
 /**
  * Saves a workspace. Each edit goes into the journal at once, so that it survives even if the tab closes, and is stored
- * soon after. If two tabs show one lesson, only one may edit. No version is overwritten without the learner's consent.
+ * soon after. If two tabs show one lesson, only its owner may edit. No version is overwritten without the learner's
+ * consent.
  */
 export function autosaveWorkspace(
   lesson: Lesson,
@@ -82,12 +87,17 @@ export function autosaveWorkspace(
   let stored = from.stored ?? nothing(lessonId)
   /** The draft that is being stored now. */
   let underWay: Draft | null = null
-  let unsaved = restored
-  /** The unsaved edits come from another tab's journal. That tab may still be open and about to store them. */
-  let inherited = restored
+  /** Whose edits the workspace has beyond `stored`. `inherited`: another tab's, which may yet store them itself. */
+  let unsaved: 'none' | 'inherited' | 'own' = restored ? 'inherited' : 'none'
   let timing: (() => void)[] = []
   let saving: Promise<void> | null = null
+  let isClosed = false
+  /** The workspace is being given another tab's files. */
+  let isFollowing = false
 
+  const retry = retrier(timers, () => (unsaved === 'none' ? catchUp() : save()))
+  const hold = () => workspace.getState().hold
+  const hasOwnEdits = () => unsaved === 'own' || underWay !== null
   const draftNow = (): Draft => {
     const { start, known, files, open, active } = workspace.getState()
     return {
@@ -100,12 +110,11 @@ export function autosaveWorkspace(
       start: { ...known },
     }
   }
-  const say = (type: 'hello' | 'held' | 'take' | 'released') => tabs.post({ type, lessonId, tab })
-  const isEditing = () => workspace.getState().hold === 'editing'
+  /** The files on which this tab's own edits were made. */
+  let base = draftNow().edits
 
-  const keepEdit = () => {
-    unsaved = true
-    inherited = false
+  function keepEdit(): void {
+    unsaved = 'own'
     const draft = draftNow()
     // The tab may close before it knows whether the present save has succeeded, so the journal's steps can start from
     // either version.
@@ -113,15 +122,15 @@ export function autosaveWorkspace(
       lessonId,
       underWay === null ? [diffDrafts(stored, draft)] : [diffDrafts(stored, underWay), diffDrafts(underWay, draft)],
     )
-    if (workspace.getState().save.kind === 'saved') workspace.setState({ save: { kind: 'saving' } })
     saveSoon()
   }
-  const saveSoon = () => {
+  function saveSoon(): void {
+    if (workspace.getState().save.kind === 'saved') workspace.setState({ save: { kind: 'saving' } })
     const [latest = timers.after(SAVE_WITHIN_MS, () => void save()), pause] = timing
     pause?.()
     timing = [latest, timers.after(SAVE_AFTER_MS, () => void save())]
   }
-  const waitNoLonger = () => {
+  function waitNoLonger(): void {
     for (const cancel of timing) cancel()
     timing = []
   }
@@ -130,7 +139,7 @@ export function autosaveWorkspace(
   async function save(): Promise<void> {
     waitNoLonger()
     while (saving !== null) await saving
-    if (!unsaved || !isEditing()) return
+    if (unsaved === 'none' || hold() === 'conflict' || (unsaved === 'inherited' && !ownership.isOwner)) return
     saving = saveOnce().finally(() => {
       saving = null
     })
@@ -138,115 +147,151 @@ export function autosaveWorkspace(
   }
 
   async function saveOnce(): Promise<void> {
-    const draft = draftNow()
+    const [draft, whose] = [draftNow(), unsaved]
     underWay = draft
-    unsaved = false
-    inherited = false
-    try {
-      if ((await drafts.save(draft, stored.version)) === 'conflict') {
-        unsaved = true
-        workspace.setState({ hold: 'conflict' })
-        return
-      }
-    } catch (error) {
-      unsaved = true
-      workspace.setState({ save: { kind: 'memory', reason: describeStorageError(error) } })
-      return
-    } finally {
-      underWay = null
+    unsaved = 'none'
+    const outcome = await store(draft).catch((error: unknown) => ({ reason: describeStorageError(error) }))
+    underWay = null
+    // Edits made during the save are in the journal, but are not stored yet.
+    const isLatest = unsaved === 'none'
+    if (outcome === 'saved') {
+      stored = draft
+      base = draft.edits
+      if (isLatest && ownership.isOwner) journal.clear(lessonId)
+      if (isLatest) workspace.setState({ save: { kind: 'saved' } })
+      return tabs.post({ type: 'saved', lessonId, tab, version: stored.version })
     }
-    stored = draft
-    // Edits made during the save may already be in the journal, but are not stored yet.
-    if (!unsaved) journal.clear(lessonId)
-    tabs.post({ type: 'saved', lessonId, tab, version: stored.version })
-    if (!unsaved) workspace.setState({ save: { kind: 'saved' } })
+    if (isLatest) unsaved = whose
+    if (outcome === 'outdated' || (outcome === 'conflict' && unsaved === 'inherited'))
+      return unsaved === 'own' ? saveOnce() : catchUp()
+    if (outcome === 'conflict') return workspace.setState({ hold: 'conflict' })
+    workspace.setState({ save: { kind: 'memory', reason: outcome.reason } })
+    retry.soon()
   }
 
-  /** Shows the stored version and drops this tab's unsaved edits. */
-  async function readStored(): Promise<void> {
-    const loaded = await drafts.load(lessonId).catch(() => null)
-    if (loaded === null) return
-    const draft = keepDesign(lesson, loaded)!
-    stored = loaded
-    unsaved = false
-    quietly(() =>
+  /** `outdated`: another tab has stored nothing that this one lacks, and the draft has to follow that version. */
+  async function store(draft: Draft): Promise<'saved' | 'outdated' | 'conflict'> {
+    if ((await drafts.save(draft, stored.version)) === 'saved') return 'saved'
+    const theirs = (await drafts.load(lessonId)) ?? nothing(lessonId)
+    const isKnown = [stored.edits, base, draft.edits].some((edits) => hasSameEdits(edits, theirs.edits))
+    if (!isKnown || theirs.version === stored.version) return 'conflict'
+    stored = theirs
+    return 'outdated'
+  }
+
+  function show(given: Draft): void {
+    const draft = keepDesign(lesson, given)!
+    base = given.edits
+    isFollowing = true
+    try {
       workspace.setState({
         ...getInitialContent(lesson, draft),
         known: draft.start ?? lesson.start,
         revision: workspace.getState().revision + 1,
-        save: { kind: 'saved' },
-      }),
-    )
-  }
-
-  let quiet = false
-  const quietly = (action: () => void) => {
-    quiet = true
-    try {
-      action()
+      })
     } finally {
-      quiet = false
+      isFollowing = false
     }
   }
-  const unsubscribe = workspace.subscribe((now, before) => {
-    if (!quiet && differs(now, before) && now.hold === 'editing') keepEdit()
-  })
 
-  const handlers: Record<TabMessage['type'], (message: TabMessage) => void> = {
-    hello: () => {
-      if (isEditing()) say('held')
-    },
-    held: () => {
-      if (!isEditing() || (unsaved && !inherited)) return
-      waitNoLonger()
-      unsaved = false
-      workspace.setState({ hold: 'reading' })
-    },
-    take: () => {
-      if (isEditing()) void release()
-    },
-    released: () => {
-      if (isEditing() && !unsaved) void readStored()
-    },
-    saved: (message) => {
-      if (workspace.getState().hold === 'reading') void readStored()
-      else if (message.type === 'saved' && message.version > stored.version && !unsaved) void readStored()
-    },
+  /** [U97] Shows what other tabs have stored, or have only written to the journal, unless this one has edits. */
+  async function catchUp(): Promise<void> {
+    const [journalled, before] = [journal.read(lessonId), stored]
+    const loaded = await drafts.load(lessonId).catch(() => undefined)
+    if (isClosed || hasOwnEdits()) return
+    if (stored !== before) return catchUp()
+    stored = loaded ?? stored
+    const latest = withJournal(stored, lessonId, journalled)!
+    if (latest !== stored || stored.version !== before.version || stored.tab !== before.tab) {
+      unsaved = latest === stored ? 'none' : 'inherited'
+      show(latest)
+    }
+    if (unsaved !== 'none' && ownership.isOwner) saveSoon()
+    else if (loaded === undefined) retry.soon()
+    else if (unsaved === 'none') workspace.setState({ save: { kind: 'saved' } })
   }
-  async function release(): Promise<void> {
-    await save()
-    workspace.setState({ hold: 'reading' })
-    say('released')
+
+  /** Edits that the browser has refused go straight to the next owner, because the journal may lack them too. */
+  function handOver(): void {
+    if (unsaved !== 'own' || hold() === 'conflict') return
+    unsaved = 'inherited'
+    tabs.post({ type: 'unsaved', lessonId, tab, draft: draftNow() })
   }
-  const unlisten = tabs.listen((message) => {
-    if (message.lessonId === lessonId && message.tab !== tab) handlers[message.type](message)
+
+  function receive(draft: Draft): void {
+    if (hasOwnEdits()) return keepAsLoss(getInitialContent(lesson, draft))
+    show(draft)
+    keepEdit()
+  }
+
+  /** Lets the learner bring back a version that the present files have replaced. */
+  function keepAsLoss(version: Pick<WorkspaceState, 'files' | 'open' | 'active'>): void {
+    const { files, lost } = workspace.getState()
+    const loss = computeLoss('replacing', version, files)
+    if (Object.keys(loss.before).length > 0) workspace.setState({ lost: [...lost, loss] })
+  }
+
+  let changing = Promise.resolve()
+  const ownership = new Ownership({ lessonId, tab }, ports, (isOwner) => {
+    if (hold() !== 'conflict') changing = isOwner ? beginEditing() : endEditing()
   })
-  say('hello')
-  if (restored) saveSoon()
+  async function beginEditing(): Promise<void> {
+    await catchUp()
+    if (ownership.isOwner && hold() === 'reading') workspace.setState({ hold: 'editing' })
+  }
+  async function endEditing(): Promise<void> {
+    workspace.setState({ hold: 'reading' })
+    await save()
+    if (ownership.isOwner) return
+    handOver()
+    await catchUp()
+  }
+
+  const stops = [
+    workspace.subscribe((now, before) => {
+      if (!isFollowing && differs(now, before) && now.hold === 'editing') keepEdit()
+    }),
+    tabs.listen((message: TabMessage) => {
+      if (message.lessonId !== lessonId || message.tab === tab) return
+      if (message.type === 'saved') void (hasOwnEdits() ? save() : catchUp())
+      if (message.type === 'unsaved' && ownership.isOwner) receive(message.draft)
+    }),
+  ]
+  ownership.claim()
+  if (restored && ownership.isOwner) saveSoon()
+  if (workspace.getState().save.kind === 'memory') retry.soon()
 
   return {
     flushNow: () => void save(),
     async takeOver() {
-      const mine = workspace.getState().hold === 'conflict'
-      if (!mine) await readStored()
-      else stored = (await drafts.load(lessonId).catch(() => null)) ?? stored
-      workspace.setState({ hold: 'editing' })
-      say('take')
-      if (mine) await save()
+      ownership.take()
+      await changing
+      if (hold() !== 'conflict') return
+      const theirs = await drafts.load(lessonId).catch(() => stored)
+      if (hold() !== 'conflict') return
+      stored = theirs ?? nothing(lessonId)
+      keepAsLoss(getInitialContent(lesson, stored))
+      workspace.setState({ hold: ownership.isOwner ? 'editing' : 'reading' })
+      keepEdit()
+      await save()
     },
     async yieldToOther() {
+      const theirs = await drafts.load(lessonId).catch(() => undefined)
+      if (theirs === undefined || hold() !== 'conflict') return
       const own = workspace.getState()
-      await readStored()
-      const { files, lost } = workspace.getState()
-      if (files !== own.files) workspace.setState({ lost: [...lost, computeLoss('replacing', own, files)] })
-      journal.clear(lessonId)
-      workspace.setState({ hold: 'reading' })
+      unsaved = 'none'
+      stored = theirs ?? nothing(lessonId)
+      show(stored)
+      keepAsLoss(own)
+      if (ownership.isOwner) journal.clear(lessonId)
+      workspace.setState({ hold: ownership.isOwner ? 'editing' : 'reading', save: { kind: 'saved' } })
     },
     async dispose() {
       await save()
-      unsubscribe()
-      unlisten()
-      if (isEditing()) say('released')
+      isClosed = true
+      for (const stop of [...stops, retry.stop, waitNoLonger]) stop()
+      ownership.release()
+      handOver()
     },
   }
 }
@@ -258,6 +303,7 @@ export function describeStorageError(error: unknown): string {
   const name = error instanceof Error ? error.name : ''
   if (name === 'QuotaExceededError') return 'The browser’s storage for this site is full.'
   if (name === 'NotFoundError') return 'This work was deleted from the browser’s storage.'
-  if (name === 'SecurityError' || name === 'InvalidStateError') return 'The browser blocks storage for this site.'
+  if (name === 'SecurityError') return 'The browser blocks storage for this site.'
+  if (isConnectionLost(error)) return 'This page has lost its connection to the browser’s storage. Reloading may help.'
   return 'The browser could not store your work.'
 }

@@ -21,7 +21,7 @@ const partsOf = (sitting: string): IDBKeyRange => IDBKeyRange.bound([sitting], [
 
 /** The checkpoints of sittings in IndexedDB. */
 export function openCheckpoints(owner: string): CheckpointStorage {
-  const open = connectLazily<Tables>((handlers) =>
+  const use = connectLazily<Tables>((handlers) =>
     openDB(nameDatabase('faultline-checkpoints', owner), 1, {
       ...handlers,
       upgrade(db) {
@@ -32,49 +32,52 @@ export function openCheckpoints(owner: string): CheckpointStorage {
   )
 
   return {
-    put: async (sitting, name, part) => void (await (await open()).put('parts', part, [sitting, name])),
+    put: async (sitting, name, part) => void (await use((db) => db.put('parts', part, [sitting, name]))),
 
-    async commit(sitting, head, names) {
-      const transaction = (await open()).transaction(['heads', 'parts'], 'readwrite')
-      await Promise.all([replace(), transaction.done])
+    commit: (sitting, head, names) =>
+      use(async (db) => {
+        const transaction = db.transaction(['heads', 'parts'], 'readwrite')
+        await Promise.all([replace(), transaction.done])
 
-      async function replace(): Promise<void> {
-        const [heads, parts] = [transaction.objectStore('heads'), transaction.objectStore('parts')]
-        const [sittings, all, keys] = await Promise.all([heads.getAllKeys(), heads.getAll(), parts.getAllKeys()])
-        const present = new Set(keys.flatMap(([of, name]) => (of === sitting ? [name] : [])))
-        if (!names.every((name) => present.has(name))) throw new Error('a part of the checkpoint is missing')
-        const others = all
-          .map((other, i) => ({ ...other, sitting: sittings[i]! }))
-          .filter((other) => other.sitting !== sitting)
-          .sort((a, b) => b.stored - a.stored)
-        const dropped = others.splice(MAX_SITTINGS - 1)
-        const needed = new Map([{ sitting, names }, ...others].map((one) => [one.sitting, new Set(one.names)]))
-        await Promise.all([
-          heads.put({ head, names, stored: Date.now() }, sitting),
-          ...dropped.map((other) => heads.delete(other.sitting)),
-          ...keys.filter(([of, name]) => !needed.get(of)?.has(name)).map((key) => parts.delete(key)),
+        async function replace(): Promise<void> {
+          const [heads, parts] = [transaction.objectStore('heads'), transaction.objectStore('parts')]
+          const [sittings, all, keys] = await Promise.all([heads.getAllKeys(), heads.getAll(), parts.getAllKeys()])
+          const present = new Set(keys.flatMap(([of, name]) => (of === sitting ? [name] : [])))
+          if (!names.every((name) => present.has(name))) throw new Error('a part of the checkpoint is missing')
+          const others = all
+            .map((other, i) => ({ ...other, sitting: sittings[i]! }))
+            .filter((other) => other.sitting !== sitting)
+            .sort((a, b) => b.stored - a.stored)
+          const dropped = others.splice(MAX_SITTINGS - 1)
+          const needed = new Map([{ sitting, names }, ...others].map((one) => [one.sitting, new Set(one.names)]))
+          await Promise.all([
+            heads.put({ head, names, stored: Date.now() }, sitting),
+            ...dropped.map((other) => heads.delete(other.sitting)),
+            ...keys.filter(([of, name]) => !needed.get(of)?.has(name)).map((key) => parts.delete(key)),
+          ])
+        }
+      }),
+
+    read: (sitting) =>
+      use(async (db) => {
+        const transaction = db.transaction(['heads', 'parts'])
+        const parts = transaction.objectStore('parts')
+        const [found, keys, blobs] = await Promise.all([
+          transaction.objectStore('heads').get(sitting),
+          parts.getAllKeys(partsOf(sitting)),
+          parts.getAll(partsOf(sitting)),
         ])
-      }
-    },
+        return found ? { head: found.head, parts: new Map(keys.map(([, name], i) => [name, blobs[i]!])) } : null
+      }),
 
-    async read(sitting) {
-      const transaction = (await open()).transaction(['heads', 'parts'])
-      const parts = transaction.objectStore('parts')
-      const [found, keys, blobs] = await Promise.all([
-        transaction.objectStore('heads').get(sitting),
-        parts.getAllKeys(partsOf(sitting)),
-        parts.getAll(partsOf(sitting)),
-      ])
-      return found ? { head: found.head, parts: new Map(keys.map(([, name], i) => [name, blobs[i]!])) } : null
-    },
-
-    async remove(sitting) {
-      const transaction = (await open()).transaction(['heads', 'parts'], 'readwrite')
-      await Promise.all([
-        transaction.objectStore('heads').delete(sitting),
-        transaction.objectStore('parts').delete(partsOf(sitting)),
-        transaction.done,
-      ])
-    },
+    remove: (sitting) =>
+      use(async (db) => {
+        const transaction = db.transaction(['heads', 'parts'], 'readwrite')
+        await Promise.all([
+          transaction.objectStore('heads').delete(sitting),
+          transaction.objectStore('parts').delete(partsOf(sitting)),
+          transaction.done,
+        ])
+      }),
   }
 }

@@ -6,12 +6,23 @@ export type Handlers<Tables> = Pick<OpenDBCallbacks<Tables>, 'blocking' | 'termi
 export const nameDatabase = (kind: string, owner: string): string => (owner === '' ? kind : `${kind}:${owner}`)
 
 /**
+ * Safari drops the connections of a tab in the background, not always with a `close` event. Transactions then fail with
+ * one of these errors (https://github.com/jakearchibald/idb-keyval/issues/175).
+ */
+export const isConnectionLost = (error: unknown): boolean =>
+  error instanceof Error && ['InvalidStateError', 'UnknownError'].includes(error.name)
+
+/** Does some work in a database. The work may be done a second time, so it has to be one transaction. */
+export type UseDatabase<Tables> = <T>(work: (db: IDBPDatabase<Tables>) => Promise<T>) => Promise<T>
+
+/**
  * Opens a database when it is first used, and again after a failure, so the next save works once the browser has space
- * or permission. `open` passes the handlers on to `openDB`.
+ * or permission. [U99] If the connection is lost, the work is retried once on a new one. `open` passes the handlers on
+ * to `openDB`.
  */
 export function connectLazily<Tables>(
   open: (handlers: Handlers<Tables>) => Promise<IDBPDatabase<Tables>>,
-): () => Promise<IDBPDatabase<Tables>> {
+): UseDatabase<Tables> {
   let opening: Promise<IDBPDatabase<Tables>> | null = null
   const forget = (): void => void (opening = null)
   const handlers: Handlers<Tables> = {
@@ -22,9 +33,20 @@ export function connectLazily<Tables>(
     },
     terminated: forget,
   }
-  return () =>
-    (opening ??= open(handlers).catch((error: unknown) => {
-      forget()
+  const attempt: UseDatabase<Tables> = async (work) => {
+    const connection = (opening ??= open(handlers))
+    let db: IDBPDatabase<Tables> | undefined
+    try {
+      return await work((db = await connection))
+    } catch (error) {
+      // Other work may have failed on the same connection, and replaced it already.
+      if (opening === connection && (db === undefined || isConnectionLost(error))) {
+        db?.close()
+        forget()
+      }
       throw error
-    }))
+    }
+  }
+  return (work) =>
+    attempt(work).catch((error: unknown) => (isConnectionLost(error) ? attempt(work) : Promise.reject(error)))
 }

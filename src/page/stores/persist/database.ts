@@ -38,32 +38,31 @@ const COMMON = 'faultline'
  */
 export function openDatabase(owner = '', place = ''): Database {
   const name = nameDatabase(COMMON, owner)
-  const open = connectLazily<Tables>(async (handlers) => {
+  const use = connectLazily<Tables>(async (handlers) => {
     const inherits = owner !== '' && owner === place && !(await exists(name))
     return openTables(name, inherits ? await commonWork(place) : NO_WORK, handlers)
   })
 
   return {
     drafts: {
-      load: async (lessonId) => (await (await open()).get('drafts', lessonId)) ?? null,
-      async save(draft, follows) {
-        const transaction = (await open()).transaction('drafts', 'readwrite')
-        const stored = await transaction.store.get(draft.lessonId)
-        if ((stored?.version ?? 0) !== follows) {
-          await transaction.done
-          return 'conflict'
-        }
-        await Promise.all([transaction.store.put({ ...draft, place }), transaction.done])
-        return 'saved'
-      },
-      remove: async (lessonId) => (await open()).delete('drafts', lessonId),
-      ids: async () => (await open()).getAllKeys('drafts'),
+      load: async (lessonId) => (await use((db) => db.get('drafts', lessonId))) ?? null,
+      save: (draft, follows) =>
+        use(async (db) => {
+          const transaction = db.transaction('drafts', 'readwrite')
+          const stored = await transaction.store.get(draft.lessonId)
+          if ((stored?.version ?? 0) !== follows) {
+            await transaction.done
+            return 'conflict'
+          }
+          await Promise.all([transaction.store.put({ ...draft, place }), transaction.done])
+          return 'saved'
+        }),
+      remove: (lessonId) => use((db) => db.delete('drafts', lessonId)),
+      ids: () => use((db) => db.getAllKeys('drafts')),
     },
     progress: {
-      load: async () => (await open()).getAll('progress'),
-      save: async (progress) => {
-        await (await open()).put('progress', { ...progress, place })
-      },
+      load: () => use((db) => db.getAll('progress')),
+      save: async (progress) => void (await use((db) => db.put('progress', { ...progress, place }))),
     },
   }
 }

@@ -31,6 +31,9 @@ export function diffDrafts(before: Draft, after: Draft): Step {
   }
 }
 
+export const hasSameEdits = (a: Draft['edits'], b: Draft['edits']): boolean =>
+  Object.keys({ ...a, ...b }).every((path) => isSameContent(a[path], b[path]))
+
 /** Applies the steps that follow a draft, one after another. Returns the same draft if there are none. */
 export function applyJournalSteps(draft: Draft, steps: readonly Step[]): Draft {
   return steps.reduce(

@@ -16,7 +16,7 @@ const ALL = ['cards', 'starts', 'drafts'] as const
 
 /** The playground's projects in IndexedDB. */
 export function openProjectDatabase(owner: string, now: () => number): ProjectStorage {
-  const open = connectLazily<Tables>((handlers) =>
+  const use = connectLazily<Tables>((handlers) =>
     openDB(nameDatabase('faultline-projects', owner), 1, {
       ...handlers,
       upgrade(db) {
@@ -28,58 +28,63 @@ export function openProjectDatabase(owner: string, now: () => number): ProjectSt
   )
 
   return {
-    list: async () => (await open()).getAll('cards'),
+    list: () => use((db) => db.getAll('cards')),
 
-    async read(id) {
-      const transaction = (await open()).transaction(['cards', 'starts'])
-      const [card, files] = await Promise.all([
-        transaction.objectStore('cards').get(id),
-        transaction.objectStore('starts').get(id),
-      ])
-      return card === undefined || files === undefined ? null : { ...card, files }
-    },
+    read: (id) =>
+      use(async (db) => {
+        const transaction = db.transaction(['cards', 'starts'])
+        const [card, files] = await Promise.all([
+          transaction.objectStore('cards').get(id),
+          transaction.objectStore('starts').get(id),
+        ])
+        return card === undefined || files === undefined ? null : { ...card, files }
+      }),
 
-    async put({ files, ...card }) {
-      const transaction = (await open()).transaction(ALL, 'readwrite')
-      await Promise.all([
-        transaction.objectStore('cards').put(card),
-        transaction.objectStore('starts').put(files, card.id),
-        transaction.objectStore('drafts').delete(toDraftId(card.id)),
-        transaction.done,
-      ])
-    },
+    put: ({ files, ...card }) =>
+      use(async (db) => {
+        const transaction = db.transaction(ALL, 'readwrite')
+        await Promise.all([
+          transaction.objectStore('cards').put(card),
+          transaction.objectStore('starts').put(files, card.id),
+          transaction.objectStore('drafts').delete(toDraftId(card.id)),
+          transaction.done,
+        ])
+      }),
 
-    async rename(id, name) {
-      const transaction = (await open()).transaction('cards', 'readwrite')
-      const card = await transaction.store.get(id)
-      await Promise.all([card && transaction.store.put({ ...card, name }), transaction.done])
-    },
+    rename: (id, name) =>
+      use(async (db) => {
+        const transaction = db.transaction('cards', 'readwrite')
+        const card = await transaction.store.get(id)
+        await Promise.all([card && transaction.store.put({ ...card, name }), transaction.done])
+      }),
 
-    async remove(id) {
-      const transaction = (await open()).transaction(ALL, 'readwrite')
-      await Promise.all([
-        transaction.objectStore('cards').delete(id),
-        transaction.objectStore('starts').delete(id),
-        transaction.objectStore('drafts').delete(toDraftId(id)),
-        transaction.done,
-      ])
-    },
+    remove: (id) =>
+      use(async (db) => {
+        const transaction = db.transaction(ALL, 'readwrite')
+        await Promise.all([
+          transaction.objectStore('cards').delete(id),
+          transaction.objectStore('starts').delete(id),
+          transaction.objectStore('drafts').delete(toDraftId(id)),
+          transaction.done,
+        ])
+      }),
 
     drafts: {
-      load: async (draftId) => (await (await open()).get('drafts', draftId)) ?? null,
+      load: async (draftId) => (await use((db) => db.get('drafts', draftId))) ?? null,
       // A project's first files never change, so its draft needs no copy of them.
-      async save({ start: _start, ...draft }, follows) {
-        const transaction = (await open()).transaction(['cards', 'drafts'], 'readwrite')
-        const [cards, drafts] = [transaction.objectStore('cards'), transaction.objectStore('drafts')]
-        const [card, stored] = await Promise.all([cards.get(toProjectId(draft.lessonId)), drafts.get(draft.lessonId)])
-        if (card === undefined) throw new DOMException('The project was deleted.', 'NotFoundError')
-        if ((stored?.version ?? 0) !== follows) return 'conflict'
-        // Opening another tab of the editor is saved too, but is no change of the project.
-        const changed = isSameWork(stored?.edits ?? {}, draft.edits) ? card.changed : now()
-        await Promise.all([drafts.put(draft), cards.put({ ...card, changed }), transaction.done])
-        return 'saved'
-      },
-      remove: async (draftId) => (await open()).delete('drafts', draftId),
+      save: ({ start: _start, ...draft }, follows) =>
+        use(async (db) => {
+          const transaction = db.transaction(['cards', 'drafts'], 'readwrite')
+          const [cards, drafts] = [transaction.objectStore('cards'), transaction.objectStore('drafts')]
+          const [card, stored] = await Promise.all([cards.get(toProjectId(draft.lessonId)), drafts.get(draft.lessonId)])
+          if (card === undefined) throw new DOMException('The project was deleted.', 'NotFoundError')
+          if ((stored?.version ?? 0) !== follows) return 'conflict'
+          // Opening another tab of the editor is saved too, but is no change of the project.
+          const changed = isSameWork(stored?.edits ?? {}, draft.edits) ? card.changed : now()
+          await Promise.all([drafts.put(draft), cards.put({ ...card, changed }), transaction.done])
+          return 'saved'
+        }),
+      remove: (draftId) => use((db) => db.delete('drafts', draftId)),
     },
   }
 }

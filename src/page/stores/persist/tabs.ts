@@ -9,6 +9,7 @@ export function openTabChannel(owner = ''): TabChannel {
   const channel = new BroadcastChannel(`faultline:lessons${owner === '' ? '' : `:${owner}`}`)
   return {
     post: (message) => channel.postMessage(message),
+    isHidden: () => document.hidden,
     listen(listener) {
       const onMessage = (event: MessageEvent<TabMessage>) => listener(event.data)
       channel.addEventListener('message', onMessage)

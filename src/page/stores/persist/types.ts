@@ -72,20 +72,26 @@ export interface Journal {
 }
 
 /** The messages that tabs of one browser send each other about a lesson. */
-export type TabMessage =
-  /** This tab has opened the lesson and asks whether another one edits it. */
-  | { type: 'hello'; lessonId: string; tab: string }
-  /** This tab edits it. */
-  | { type: 'held'; lessonId: string; tab: string }
-  /** This tab takes over editing. */
-  | { type: 'take'; lessonId: string; tab: string }
-  /** This tab has closed the lesson, and all its edits are stored. */
-  | { type: 'released'; lessonId: string; tab: string }
-  | { type: 'saved'; lessonId: string; tab: string; version: number }
+export type TabMessage = { lessonId: string; tab: string } &
+  /** This tab has opened the lesson, and owns it unless another one does. */
+  (
+    | { type: 'hello' }
+    /** This tab waits for the lesson, and asks whether its owner is still there. */
+    | { type: 'ask' }
+    /** This tab owns it. */
+    | { type: 'held'; term: number }
+    /** The owner has closed the lesson. */
+    | { type: 'released' }
+    | { type: 'saved'; version: number }
+    /** A former owner passes on edits that the browser has refused to store. */
+    | { type: 'unsaved'; draft: Draft }
+  )
 
 export interface TabChannel {
   post(message: TabMessage): void
   listen(listener: (message: TabMessage) => void): () => void
+  /** Whether this tab is out of sight. Without it, the tab counts as visible. */
+  isHidden?(): boolean
 }
 
 /** Edits that are not yet in the folder, by path: the last common text and the new one; null means no file. */

@@ -8,7 +8,7 @@ interface Tables extends DBSchema {
 
 /** The versions of each lesson's files in IndexedDB. */
 export function openVersionDatabase(owner: string): VersionStorage {
-  const open = connectLazily<Tables>((handlers) =>
+  const use = connectLazily<Tables>((handlers) =>
     openDB(nameDatabase('faultline-versions', owner), 1, {
       ...handlers,
       upgrade: (db) => void db.createObjectStore('versions', { keyPath: 'lessonId' }),
@@ -16,13 +16,14 @@ export function openVersionDatabase(owner: string): VersionStorage {
   )
 
   return {
-    load: async (lessonId) => (await (await open()).get('versions', lessonId))?.versions ?? [],
-    all: async () => (await open()).getAll('versions'),
-    async update(lessonId, change) {
-      const { store, done } = (await open()).transaction('versions', 'readwrite')
-      const versions = change((await store.get(lessonId))?.versions ?? [])
-      await Promise.all([store.put({ lessonId, versions }), done])
-      return versions
-    },
+    load: async (lessonId) => (await use((db) => db.get('versions', lessonId)))?.versions ?? [],
+    all: () => use((db) => db.getAll('versions')),
+    update: (lessonId, change) =>
+      use(async (db) => {
+        const { store, done } = db.transaction('versions', 'readwrite')
+        const versions = change((await store.get(lessonId))?.versions ?? [])
+        await Promise.all([store.put({ lessonId, versions }), done])
+        return versions
+      }),
   }
 }

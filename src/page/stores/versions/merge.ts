@@ -1,4 +1,4 @@
-import { hasSameEdits } from '../backup/drafts.ts'
+import { hasSameEdits } from '../persist/journal-steps.ts'
 import type { Version } from './types.ts'
 
 /** How many versions a lesson keeps. */

@@ -1,8 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { hasSameEdits } from '../backup/drafts.ts'
 import { summariseChecks } from '../check-summary.ts'
 import type { Verdict } from '../contract.ts'
 import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
+import { hasSameEdits } from '../persist/journal-steps.ts'
+import { retrier } from '../persist/retry.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
 import { canEdit, type WorkspaceStore } from '../workspace.ts'
@@ -34,25 +35,33 @@ export function createVersions(
   lessonId: string,
   workspace: WorkspaceStore,
   progress: ProgressStore,
-  ports: Pick<StorePorts, 'versionStorage' | 'now'>,
+  ports: Pick<StorePorts, 'versionStorage' | 'now' | 'timers'>,
 ): VersionsStore {
   const { start } = workspace.getState()
-  /** Those that the browser has refused so far. Each later write tries them again. */
+  /** Those that the browser has refused so far. */
   let unstored: Version[] = []
 
   return createStore<VersionsState>()((set, get) => {
     const show = (known: readonly Version[], problem: string): void =>
       set({ versions: withPassedWork(mergeVersions(unstored, known), progress.getState().byLesson[lessonId]), problem })
 
-    async function add(version: Omit<Version, 'at'>): Promise<void> {
-      const adding = (unstored = mergeVersions([{ ...version, at: ports.now() }], unstored))
+    const retry = retrier(ports.timers, store)
+
+    function add(version: Omit<Version, 'at'>): Promise<void> {
+      unstored = mergeVersions([{ ...version, at: ports.now() }], unstored)
       show(get().versions, get().problem)
+      return store()
+    }
+
+    async function store(): Promise<void> {
+      const adding = unstored
       try {
         const stored = await (await ports.versionStorage()).update(lessonId, (own) => mergeVersions(adding, own))
         unstored = unstored.filter((one) => !adding.includes(one))
         show(stored, '')
       } catch {
         show(get().versions, NOT_STORED)
+        retry.soon()
       }
     }
 

@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest'
+import { createStores } from '../../../src/page/stores/index.ts'
+import { fakeBrowser, lesson, settle } from './fakes.ts'
+
+const result = (points: number) => ({ lessonId: lesson.id, passed: [], total: 3, points, pointsMax: 3 })
+
+function openPage(browser = fakeBrowser()) {
+  const { ports, timers } = browser.tab()
+  const app = createStores({ cards: [], loadLesson: async () => lesson }, ports)
+  const wait = async () => {
+    timers.pass(5000)
+    for (let i = 0; i < 3; i++) await settle()
+  }
+  return { browser, ports, app, wait, progress: () => app.progress.getState() }
+}
+
+it('[U98] stores refused edits without another keystroke', async () => {
+  const { browser, app, wait } = openPage()
+  const { workspace } = await app.openLesson(lesson)
+  browser.drafts.failWith = new DOMException('full', 'QuotaExceededError')
+  workspace.getState().edit('orders/main.py', 'mine')
+  await wait()
+  await wait()
+  expect(workspace.getState().save.kind).toBe('memory')
+  browser.drafts.failWith = null
+  await wait()
+  expect(browser.drafts.stored.get(lesson.id)?.edits).toEqual({ 'orders/main.py': 'mine' })
+  expect(workspace.getState().save.kind).toBe('saved')
+})
+
+it('[U98] shows the stored draft once a blocked storage can be read', async () => {
+  const { browser, app, wait } = openPage()
+  const edits = { 'orders/main.py': 'mine' }
+  browser.drafts.stored.set(lesson.id, { lessonId: lesson.id, version: 3, edits, open: [], active: '' })
+  browser.drafts.failWith = new DOMException('no', 'SecurityError')
+  const { workspace } = await app.openLesson(lesson)
+  await wait()
+  browser.drafts.failWith = null
+  await wait()
+  expect(workspace.getState()).toMatchObject({ files: edits, save: { kind: 'saved' } })
+})
+
+it('[U98] stores a refused result later, and says so until then', async () => {
+  const { browser, progress, wait } = openPage()
+  browser.progressFails = true
+  await progress().merge([result(2)])
+  await wait()
+  browser.progressFails = false
+  await progress().tick('other/lesson', 'step')
+  expect(progress().problem).toContain('not stored')
+  await wait()
+  expect([browser.progress.get(lesson.id)?.points, progress().problem]).toEqual([2, ''])
+})
+
+it('[U98] replaces no better result that could not be read', async () => {
+  const { browser, ports, progress, wait } = openPage()
+  browser.progress.set(lesson.id, result(2))
+  const { load } = ports.progress
+  ports.progress.load = () => Promise.reject(new Error('lost'))
+  await progress().load()
+  await progress().merge([result(1)])
+  ports.progress.load = load
+  await wait()
+  expect([browser.progress.get(lesson.id)?.points, progress().byLesson[lesson.id]?.points]).toEqual([2, 2])
+  expect(progress().problem).toBe('')
+})
+
+it('[U98] stores a refused version later', async () => {
+  const { browser, app, wait } = openPage()
+  const versions = await (await app.openLesson(lesson)).versions!()
+  browser.versions.fails = true
+  await versions.getState().keep({ ...lesson.start, 'orders/main.py': 'mine' }, null)
+  browser.versions.fails = false
+  await wait()
+  expect(browser.versions.stored.get(lesson.id)).toMatchObject([{ edits: { 'orders/main.py': 'mine' } }])
+  expect(versions.getState().problem).toBe('')
+})
