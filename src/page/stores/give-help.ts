@@ -2,11 +2,13 @@ import type { HelpStep } from '../../contract/help.ts'
 import { listLocated, withoutLines } from '../../contract/location.ts'
 import { isSearchingFor } from './help-steps.ts'
 import type { LessonStores } from './lesson-stores.ts'
+import { askAboutSolution, confirmSolution, type Learner } from './solution-question.ts'
 import { trackRange } from './track-lines.ts'
 
 /** [U80] Gives a step of help with a check. The editor scrolls to a place as soon as the search has found it. */
-export function giveHelp({ checks, ui, workspace }: LessonStores, check: string, step: HelpStep): void {
-  if (step === 'change') return ui.getState().compare({ kind: 'change' })
+export function giveHelp(learner: Learner, stores: LessonStores, check: string, step: HelpStep): void {
+  const { checks, ui, workspace } = stores
+  if (step === 'change') return showChange(learner, stores)
   ui.getState().askForHelp(check, step)
   if (step === 'hint' || step === 'directions') return
   const { files } = workspace.getState()
@@ -22,4 +24,9 @@ export function giveHelp({ checks, ui, workspace }: LessonStores, check: string,
   }
   const stop = checks.subscribe(showPlace)
   showPlace()
+}
+
+function showChange(learner: Learner, stores: LessonStores): void {
+  askAboutSolution(learner, stores, 'change', () => stores.ui.getState().compare({ kind: 'change' }))
+  confirmSolution(learner, stores)
 }

@@ -147,6 +147,10 @@ export function aidOfNextPass(progress: LessonProgress | undefined): LessonProgr
   return usedSolution && aid !== 'none' ? 'solution' : 'none'
 }
 
+/** Whether using the solution now would change what the learner's next pass records. */
+export const canLoseUnaidedPass = (progress: LessonProgress | undefined): boolean =>
+  progress?.aid !== 'none' && aidOfNextPass(progress) === 'none'
+
 /**
  * Returns the better of two results of one lesson, or the later if they are equal. Completed exercises, reviews,
  * defences, the use of a solution, and the date and edition of the first pass, are kept.

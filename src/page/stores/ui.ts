@@ -30,6 +30,9 @@ export type SidebarView = 'files' | 'search'
 /** What stands below the editor: the solution of a step, or the change that the lab has found. */
 type Comparison = { kind: 'step'; id: string } | { kind: 'change' }
 
+/** A way to the solution: all of it, one step's part, the change that the lab has found, or files that may contain it. */
+export type SolutionUse = 'whole' | 'step' | 'change' | 'version'
+
 /** A request in the panel Traces: its number there, and the name of its log. */
 interface TracedRequest {
   span: number
@@ -99,6 +102,8 @@ export interface UiState {
   /** [U80] The last step of help that the learner has asked for, by the id of the check. The latest comes last. */
   help: Readonly<Record<string, HelpStep>>
   comparison: Comparison | null
+  /** [U104] The use of the solution that waits for the learner to confirm it. */
+  solutionQuestion: { use: SolutionUse; proceed(): void } | null
   /** By the paths of the workspace. */
   breakpoints: readonly SourceLine[]
   /** Only a school sets it. */
@@ -198,6 +203,7 @@ export function createUi(): UiStore {
       debugging: null,
       help: {},
       comparison: null,
+      solutionQuestion: null,
       breakpoints: [],
 
       showPanel: (panel) => set({ panel, ...ask('panels') }),

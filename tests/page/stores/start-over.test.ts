@@ -2,8 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
 import { createStores, type LessonProgress } from '../../../src/page/stores/index.ts'
+import { confirmSolution } from '../../../src/page/stores/solution-question.ts'
 import { startOver } from '../../../src/page/stores/start-over.ts'
 import { listTestedOutLessons } from '../../../src/page/ui/course/next-lesson.ts'
+import { restoreVersion } from '../../../src/page/ui/versions/restore.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson as sample, settle } from './fakes.ts'
 
@@ -102,11 +104,15 @@ describe('[A22] starting over', () => {
     ],
     ['undoes it in the editor', ({ workspace }) => workspace().edit(FILE, 'borrowed')],
     [
-      'restores an earlier version',
-      async ({ stores, workspace }) => {
+      'restores an earlier version, and confirms that',
+      async ({ app, stores, workspace, progress }) => {
         workspace().add('notes.txt')
-        const versions = (await stores.versions!()).getState()
-        versions.restore({ ...versions.versions[0]!, edits: { [FILE]: 'half borrowed' } })
+        const versions = await stores.versions!()
+        const version = { ...versions.getState().versions[0]!, edits: { [FILE]: 'half borrowed' } }
+        restoreVersion(stores, versions, version, 'it', () => {})
+        expect([workspace().files[FILE], progress().usedSolution]).toEqual([TEST.start[FILE], undefined])
+        confirmSolution(app, stores)
+        expect(workspace().files[FILE]).toBe('half borrowed')
       },
     ],
   ])('is in vain for a learner who %s', async (_, act) => {

@@ -5,7 +5,7 @@ import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
 import { hasSameEdits } from '../persist/journal-steps.ts'
 import { retrier } from '../persist/retry.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
-import type { ProgressStore } from '../progress.ts'
+import { canLoseUnaidedPass, type ProgressStore } from '../progress.ts'
 import { canEdit, type WorkspaceStore } from '../workspace.ts'
 import { mergeVersions } from './merge.ts'
 import type { Version } from './types.ts'
@@ -21,9 +21,10 @@ interface VersionsState {
   keep(files: ProjectFiles, verdict: Verdict | null): Promise<void>
   /**
    * Replaces the learner's files as a loss that can be undone, and keeps the present ones as a version. `same`: they
-   * are that version already. `held`: another tab is editing them.
+   * are that version already. `held`: another tab is editing them. `unconfirmed`: [A22] the version is from before the
+   * learner started over and may contain the solution, so they have to confirm its use first.
    */
-  restore(version: Pick<Version, 'edits'> & Partial<Version>): 'restored' | 'same' | 'held'
+  restore(version: Pick<Version, 'edits'> & Partial<Version>): 'restored' | 'same' | 'held' | 'unconfirmed'
 }
 
 export type VersionsStore = StoreApi<VersionsState>
@@ -89,15 +90,14 @@ export function createVersions(
         const paths = Object.keys(changes)
         if (paths.length === 0) return 'same'
         if (!canEdit(hold)) return 'held'
+        const own = progress.getState().byLesson[lessonId]
+        if ((version.at ?? Infinity) < (own?.startedOver ?? 0) && canLoseUnaidedPass(own)) return 'unconfirmed'
         const edits = computeFileEdits(start, files)
         // Undo lasts only while the page is open.
         if (Object.keys(edits).length > 0 && !get().versions.some((kept) => hasSameEdits(kept.edits, edits)))
           void add({ edits, outcome: 'replaced', passed: 0, total: 0 })
         const shown = [active, ...paths].find((path) => paths.includes(path) && restored[path] !== undefined)
         change(changes, shown)
-        const { byLesson, noteSolutionUsed } = progress.getState()
-        // [A22] Files from before the learner started over may have the solution in them.
-        if ((version.at ?? Infinity) < (byLesson[lessonId]?.startedOver ?? 0)) void noteSolutionUsed(lessonId)
         return 'restored'
       },
     }

@@ -1,18 +1,10 @@
 import { X } from 'lucide-react'
-import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { lazy, Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { getFileText, type Files } from '../../../contract/files.ts'
 import { listLocated } from '../../../contract/location.ts'
 import { codingSteps } from '../../../course/diff/coding-steps.ts'
 import { computeFileEdits } from '../../stores/files.ts'
-import {
-  canEdit,
-  isOwnProject,
-  useAppStores,
-  useChecks,
-  useLessonStores,
-  useUi,
-  useWorkspace,
-} from '../../stores/index.ts'
+import { canEdit, useChecks, useLessonStores, useUi, useWorkspace } from '../../stores/index.ts'
 import { mergeText } from '../../stores/merge-text.ts'
 import { trackLines, trackRange } from '../../stores/track-lines.ts'
 import { Button, IconButton, plainToast, Skeleton } from '../design/index.ts'
@@ -20,32 +12,14 @@ import { editorActions } from '../editor/actions.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
 import { findNeededLine } from './needed-line.ts'
-import { SolutionQuestion } from './SolutionQuestion.tsx'
-import { useSolutionCost } from './use-solution-cost.ts'
 import styles from './Comparison.module.css'
 
 const DiffView = lazy(() => import('../editor/DiffView.tsx'))
 
 /** [U72] [U80] The last step of help. It stands below the editor, so that the learner's own code stays in view. */
 export default function Comparison() {
-  const stores = useLessonStores()
-  const { progress } = useAppStores()
   const comparison = useUi((ui) => ui.comparison)
-  // The button that shows a change has its cost beside it.
-  const mustAsk = useSolutionCost() !== '' && comparison?.kind === 'step'
-  const note = useCallback(() => {
-    if (!isOwnProject(stores)) void progress.getState().noteSolutionUsed(stores.lesson.id)
-  }, [progress, stores])
-  useEffect(() => {
-    if (comparison !== null && !mustAsk) note()
-  }, [comparison, mustAsk, note])
   if (comparison === null) return null
-  if (mustAsk)
-    return (
-      <SolutionQuestion onShow={note} onClose={() => stores.ui.getState().compare(null)}>
-        It shows what this step changes in the model solution.
-      </SolutionQuestion>
-    )
   return comparison.kind === 'step' ? <StepSolution key={comparison.id} id={comparison.id} /> : <Change />
 }
 

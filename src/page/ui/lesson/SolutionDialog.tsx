@@ -1,26 +1,13 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { isSameContent } from '../../../contract/files.ts'
-import { useAppStores, useLesson, useWorkspace } from '../../stores/index.ts'
+import { useLesson, useWorkspace } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Tabs } from '../design/index.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
-import { SolutionQuestion } from './SolutionQuestion.tsx'
 
-/** Shows the solution beside the learner's files, after they have confirmed that they want to see it. */
+/** Shows the solution beside the learner's files. */
 export default function SolutionDialog({ onClose }: { onClose(): void }) {
-  const [wanted, setWanted] = useState(false)
-  if (wanted) return <Comparison onClose={onClose} />
-  return (
-    <SolutionQuestion onShow={() => setWanted(true)} onClose={onClose}>
-      It shows one way to pass every check, next to your own files, which are not changed.
-    </SolutionQuestion>
-  )
-}
-
-function Comparison({ onClose }: { onClose(): void }) {
-  const { id: lessonId, solution } = useLesson()
-  const { progress } = useAppStores()
-  useEffect(() => void progress.getState().noteSolutionUsed(lessonId), [progress, lessonId])
+  const { solution } = useLesson()
   const files = useWorkspace((workspace) => workspace.files)
   const active = useWorkspace((workspace) => workspace.active)
   const paths = Object.keys(solution).sort()

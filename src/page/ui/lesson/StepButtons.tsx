@@ -2,7 +2,8 @@ import { CircleCheckBig, Scale } from 'lucide-react'
 import { useMemo, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { codingSteps, type CodingStep } from '../../../course/diff/coding-steps.ts'
-import { describeEarlyFailures, summariseChecks, useChecks, useLessonStores } from '../../stores/index.ts'
+import { describeEarlyFailures, summariseChecks, useAppStores, useChecks, useLessonStores } from '../../stores/index.ts'
+import { showStepSolution } from '../../stores/solution-question.ts'
 import { Button, Mark } from '../design/index.ts'
 import { useHasSolution } from '../workbench/SolutionButton.tsx'
 import { checkStep } from './check-step.ts'
@@ -22,8 +23,7 @@ export function StepButtons({ text }: { text: RefObject<HTMLElement | null> }) {
 }
 
 function Buttons({ step }: { step: CodingStep }) {
-  const stores = useLessonStores()
-  const { ui } = stores
+  const [app, stores] = [useAppStores(), useLessonStores()]
   const isRunning = useChecks(({ status }) => status === 'running')
   const hasSolution = useHasSolution() && step.before !== step.after
   const { id, title, checks: names } = step
@@ -47,7 +47,7 @@ function Buttons({ step }: { step: CodingStep }) {
           size="sm"
           variant="quiet"
           icon={<Scale aria-hidden />}
-          onPress={() => ui.getState().compare({ kind: 'step', id })}
+          onPress={() => showStepSolution(app, stores, id)}
         >
           Show me how
         </Button>

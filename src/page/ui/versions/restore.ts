@@ -5,13 +5,16 @@ import { offerUndo, type ShowToast } from '../workbench/commands/undo.ts'
 
 /** Restores a version, and offers to undo that. `name`: what to call it, such as "your last passing version". */
 export function restoreVersion(
-  { workspace, ui }: LessonStores,
+  stores: LessonStores,
   store: VersionsStore,
   version: Version,
   name: string,
   tell: ShowToast,
 ): void {
+  const { workspace, ui } = stores
   const outcome = store.getState().restore(version)
+  const proceed = () => restoreVersion(stores, store, version, name, tell)
+  if (outcome === 'unconfirmed') return ui.setState({ solutionQuestion: { use: 'version', proceed } })
   if (outcome === 'same') return tell(`Your files are the same as ${name}.`)
   if (outcome === 'held') return tell('Another tab is editing these files. Choose “Edit here” first.')
   ui.getState().showSheet('code')

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
-import { useAppStores, useLessonStores } from '../../../stores/index.ts'
+import { useAppStores, useLessonStores, useUi } from '../../../stores/index.ts'
+import { askAboutSolution, declineSolution } from '../../../stores/solution-question.ts'
 import { NOT_LOADED, plainToast, closeActionToasts } from '../../design/index.ts'
 import { whenIdle } from '../../common/idle.ts'
 import { focusNextPane } from '../../workbench/panes.ts'
@@ -43,7 +44,12 @@ export function LessonCommands({ children }: { children: ReactNode }) {
     discardTyping()
     setOverlay(null)
   }, [])
-  const there = useOverlays(overlay !== null || link !== '', close)
+  const giveUp = useCallback(() => {
+    declineSolution(stores)
+    close()
+  }, [stores, close])
+  const isAsking = useUi((ui) => ui.solutionQuestion !== null)
+  const there = useOverlays(overlay !== null || link !== '' || isAsking, giveUp)
 
   const actions = useMemo(
     (): PageActions => ({
@@ -53,7 +59,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
         setOverlay('palette')
       },
       openKeys: () => setOverlay('keys'),
-      openSolution: () => setOverlay('solution'),
+      openSolution: () => askAboutSolution(app, stores, 'whole', () => setOverlay('solution')),
       openVersions: () => setOverlay('versions'),
       restoreLastPassing: () =>
         void import('../../versions/restore.ts')
@@ -85,8 +91,8 @@ export function LessonCommands({ children }: { children: ReactNode }) {
   const commands = useCallback((): Command[] => listLessonCommands(app, stores, actions), [app, stores, actions])
   // [U18] Only the palette offers the next help, so that loads with it.
   const inPalette = useCallback(
-    () => [...commands(), ...(there?.helpCommands(stores, actions) ?? [])],
-    [commands, there, stores, actions],
+    () => [...commands(), ...(there?.helpCommands(app, stores, actions) ?? [])],
+    [commands, there, app, stores, actions],
   )
   const runCommand = useCallback(
     (id: string) => {
@@ -118,6 +124,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
             how={(['new', 'rename', 'duplicate'] as const).find((how) => overlay === `name-${how}`) ?? null}
             onClose={close}
           />
+          <there.SolutionQuestion />
           <there.LinkDialog link={link} onClose={() => setLink('')} />
         </>
       )}

@@ -1,10 +1,10 @@
 import { findCurrentFailure, findNextHelp, getChosenCheck } from '../../../stores/help-steps.ts'
-import { isOwnProject, type LessonStores } from '../../../stores/index.ts'
+import { isOwnProject, type AppStores, type LessonStores } from '../../../stores/index.ts'
 import { NOT_LOADED } from '../../design/index.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
 /** [U80] The next step of help, while a failure has one. */
-export function helpCommands(stores: LessonStores, page: PageActions): Command[] {
+export function helpCommands(app: AppStores, stores: LessonStores, page: PageActions): Command[] {
   const { lesson } = stores
   const [checks, ui] = [stores.checks.getState(), stores.ui.getState()]
   const failure = checks.status === 'running' ? undefined : findCurrentFailure(lesson, checks, getChosenCheck(ui))
@@ -14,7 +14,7 @@ export function helpCommands(stores: LessonStores, page: PageActions): Command[]
   const run = () => {
     ui.showPanel('checks')
     import('../../panels/checks/show-help.ts').then(
-      ({ showHelp }) => showHelp(stores, failure.id, next),
+      ({ showHelp }) => showHelp(app, stores, failure.id, next),
       () => page.tell(NOT_LOADED),
     )
   }

@@ -2,6 +2,7 @@
 export { NameDialog } from '../../workbench/NameDialog.tsx'
 export { LinkDialog } from '../../share/LinkDialog.tsx'
 export { ResetDialog } from '../../workbench/ResetDialog.tsx'
+export { SolutionQuestion } from '../../lesson/SolutionQuestion.tsx'
 export { CommandPalette } from '../../course/search/CommandPalette.tsx'
 export { helpCommands } from './help-commands.ts'
 export { KeyHelp } from './KeyHelp.tsx'

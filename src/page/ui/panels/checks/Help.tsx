@@ -3,7 +3,7 @@ import { useEffect, useId, useRef, type ReactNode } from 'react'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import type { HelpStep } from '../../../../contract/help.ts'
 import { describePlaces, listLocated, type Place } from '../../../../contract/location.ts'
-import { isOwnProject, useChecks, useLessonStores } from '../../../stores/index.ts'
+import { isOwnProject, useAppStores, useChecks, useLessonStores } from '../../../stores/index.ts'
 import { Button, InlineCode } from '../../design/index.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import { showHelp } from './show-help.ts'
@@ -21,7 +21,7 @@ const ICONS: Record<HelpStep, ReactNode> = {
 
 /** [U80] Asks for the next step of help. It is one button throughout, so that it keeps the focus. */
 export function NextHelp({ result, help: { next } }: { result: CheckResult; help: Help }) {
-  const stores = useLessonStores()
+  const [app, stores] = [useAppStores(), useLessonStores()]
   const note = useId()
   const cost = useSolutionCost()
   if (next === undefined) return null
@@ -33,7 +33,7 @@ export function NextHelp({ result, help: { next } }: { result: CheckResult; help
         variant="primary"
         icon={ICONS[next]}
         aria-describedby={counts ? note : undefined}
-        onPress={() => showHelp(stores, result.id, next)}
+        onPress={() => showHelp(app, stores, result.id, next)}
       >
         Show the {next}
       </Button>
