@@ -4,11 +4,13 @@ import { SCHOOL_TAG } from '../../contract/school.ts'
 import { TAB_KEY } from '../stores/persist/out-of-memory.ts'
 import { tryWebStorage } from '../stores/persist/storage.ts'
 import { App } from '../ui/App.tsx'
+import { dropStrayClicks } from '../ui/common/double-clicks.ts'
 import { loadCourseIndex } from '../ui/pages/LazyCourseIndex.tsx'
 import { composeApp } from './composition-root.ts'
 import { isIsolatedPage } from './offline/isolated-address.ts'
 import { registerServiceWorker } from './offline/register.ts'
 
+dropStrayClicks()
 // The reader of a blog post has not asked for a copy of the course.
 if (!location.hash.startsWith('#/embed/')) registerServiceWorker()
 if (tryWebStorage((storage) => storage.getItem(TAB_KEY) ?? sessionStorage.getItem(TAB_KEY)))

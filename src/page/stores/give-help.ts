@@ -2,7 +2,7 @@ import type { HelpStep } from '../../contract/help.ts'
 import { listLocated, withoutLines } from '../../contract/location.ts'
 import { isSearchingFor } from './help-steps.ts'
 import type { LessonStores } from './lesson-stores.ts'
-import { askAboutSolution, confirmSolution, type Learner } from './solution-question.ts'
+import { askAboutSolution, type Learner } from './solution-question.ts'
 import { trackRange } from './track-lines.ts'
 
 /** [U80] Gives a step of help with a check. The editor scrolls to a place as soon as the search has found it. */
@@ -28,5 +28,4 @@ export function giveHelp(learner: Learner, stores: LessonStores, check: string, 
 
 function showChange(learner: Learner, stores: LessonStores): void {
   askAboutSolution(learner, stores, 'change', () => stores.ui.getState().compare({ kind: 'change' }))
-  confirmSolution(learner, stores)
 }
