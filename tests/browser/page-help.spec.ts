@@ -34,7 +34,7 @@ const hasUsedSolution = (page: Page): Promise<boolean> =>
     return all.some((one: { usedSolution?: true }) => one.usedSolution)
   })
 
-test('[U80] [U82] help comes one step at a time, up to a change that passes', async ({ page }, info) => {
+test('[U80] [U82] [U104] [U105] help comes one step at a time, up to a change that passes', async ({ page }, info) => {
   const picture = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) })
   await failCheck(page)
   const card = page.getByTestId('check-result').first()
@@ -53,8 +53,9 @@ test('[U80] [U82] help comes one step at a time, up to a change that passes', as
   await expect(page.locator('.faultline-failure-line')).toHaveCount(0)
   await picture('function')
 
-  await button(page, 'Show the line').click()
+  await button(page, 'Show the line').dblclick()
   await expect(help).toContainText(`With a change to line ${LINE} of orders/main.py`, SLOW)
+  await expect(page.getByRole('alertdialog')).toHaveCount(0)
   await expect(page.locator('.faultline-failure-line')).toBeInViewport()
   await expect(help.getByText('With a change')).toBeInViewport(WHOLE)
   await expect(page.locator('.faultline-failure-text')).toContainText('Fails the check')
@@ -66,6 +67,10 @@ test('[U80] [U82] help comes one step at a time, up to a change that passes', as
   expect(await violations(page)).toEqual([])
 
   await button(page, 'Show the change').click()
+  await expect(page.getByRole('alertdialog')).toContainText('Your record and certificate will say')
+  expect(await hasUsedSolution(page)).toBe(false)
+  await picture('question')
+  await button(page, 'Show the solution').click()
   await expect(page.getByRole('region', { name: 'A change that passes the checks' })).toContainText('quantity > left')
   await expect(code(page).getByText('>=')).toBeInViewport()
   await expect.poll(() => hasUsedSolution(page)).toBe(true)
@@ -111,6 +116,7 @@ test('[U81] [U82] [DB10] [DB13] a failure stays beside the code while it is edit
   await expect(bar.getByRole('button', { name: 'Show the change' })).toBeInViewport(WHOLE)
   await picture('phone')
   await bar.getByRole('button', { name: 'Show the change' }).click()
+  await button(page, 'Show the solution').click()
   await expect(page.locator('.line-insert').first()).toBeVisible()
   await picture('phone-change')
   await button(page, 'Apply the change').click()
@@ -136,6 +142,7 @@ test('[U80] the palette gives the next help, and a change does not replace an ed
   await expect(page.locator('.faultline-failure-line')).toBeInViewport()
   await replaceFile(page, WRONG.replace('>= left', '== left'))
   await ask('change (counts as using the solution)')
+  await button(page, 'Show the solution').click()
   await expect(page.getByText('You have edited these lines since')).toBeVisible()
   await expect(button(page, 'Apply the change')).toBeDisabled()
 })
