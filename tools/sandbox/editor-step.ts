@@ -6,7 +6,6 @@ import { hashFolder, listFiles, megabytes, sha256File, writeAtomic } from '../..
 import { readNpmPackage } from '../../src/node/system/npm-package.ts'
 import { CACHE, EDITOR, LOCK, ROOT } from '../../src/node/system/paths.ts'
 import { WHEEL_PACKS } from '../../src/contract/packs.ts'
-import type { EditorManifest, SiteFile } from '../../src/lib/site-file.ts'
 import type { Step } from '../steps.ts'
 import { wheelPath } from './fetch-wheels.ts'
 import { readLock, type LockedWheel } from '../../src/node/packages/lock-file.ts'
@@ -64,6 +63,7 @@ export function editorSourcesStep(): Step {
       LOCK,
       // An installed package zips the sources again, and has to get the same bytes.
       path.join(ROOT, 'node_modules/fflate/package.json'),
+      path.join(ROOT, 'src/publish/site/pack-editor.ts'),
       ...OWN,
       ...Object.values(STAND_INS).map(standIn),
       ...labModules().map((name) => path.join(LAB, name)),
@@ -72,23 +72,17 @@ export function editorSourcesStep(): Step {
       .concat(hashFolder(STUBS), RUFF.integrity, PYRIGHT.integrity, ...WHEEL_PACKS.map(({ sha256 }) => sha256)),
     outputs: ['sources.zip', 'manifest.json'].map(out),
     async run(progress) {
-      // Imported here because it is slow to load, and most set-ups have nothing to do.
+      // Imported here because they are slow to load, and most set-ups have nothing to do.
       const { zipSources } = await import('../../src/publish/site/split-sources.ts')
+      const { describeUnpackedEditor } = await import('../../src/publish/site/pack-editor.ts')
       const typeshed = JSON.parse(fs.readFileSync(TYPESHED, 'utf8')) as Record<string, string>
       const archive = zipSources(sourcesOf(readLock(), typeshed))
       writeAtomic(out('sources.zip'), archive)
-      const manifest: EditorManifest = { files: ['sources.zip', 'ruff_wasm_bg.wasm'].map(describe) }
-      writeAtomic(out('manifest.json'), JSON.stringify(manifest))
+      writeAtomic(out('manifest.json'), JSON.stringify(describeUnpackedEditor(EDITOR)))
       progress.note(`sources and stubs ${megabytes(archive.length)}`)
     },
   }
 }
-
-const describe = (name: string): SiteFile => ({
-  path: name,
-  size: fs.statSync(out(name)).size,
-  sha256: sha256File(out(name)),
-})
 
 /** boto3 makes its clients and resources at run time, so no source has their methods. */
 const BOTO3 = {

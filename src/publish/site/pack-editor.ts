@@ -10,11 +10,13 @@ import { storeAs, storeGzipped } from './store-file.ts'
 
 const RUFF = 'ruff_wasm_bg.wasm'
 const PYRIGHT = 'pyright.js'
+/** The editor's large files. Its manifest lists them all, because a download for offline use goes by that. */
+const LARGE_FILES = [SOURCES, RUFF, PYRIGHT]
 
 /** Writes the editor's large files into a site's folder editor/, each once. */
 export async function packEditor(editor: string, folder: string, packing: Packing): Promise<void> {
   const { target, xzOf, leftOut = [] } = packing
-  const [sources, ruff, pyright] = [SOURCES, RUFF, PYRIGHT].map((name) => fs.readFileSync(path.join(editor, name)))
+  const [sources, ruff, pyright] = LARGE_FILES.map((name) => fs.readFileSync(path.join(editor, name)))
   const store = async (name: string, bytes: Uint8Array): Promise<SiteFile> => {
     const file = describe(name, bytes)
     const xz = target === 'platform' && (await xzOf?.({ name, bytes, isMemory: false }))
@@ -39,9 +41,14 @@ export async function packEditor(editor: string, folder: string, packing: Packin
   writeAtomic(path.join(folder, 'manifest.json'), JSON.stringify(manifest))
 }
 
+/** [K25] Returns the manifest of the editor's folder as set-up leaves it, which `npm start` serves without packing. */
+export const describeUnpackedEditor = (editor: string): EditorManifest => ({
+  files: LARGE_FILES.map((name) => describe(name, fs.readFileSync(path.join(editor, name)))),
+})
+
 /** Whether a file of the page is one that `packEditor` writes in another form. */
 export const isPackedOfEditor = (file: string): boolean =>
-  path.basename(path.dirname(file)) === 'editor' && [SOURCES, RUFF, PYRIGHT].includes(path.basename(file))
+  path.basename(path.dirname(file)) === 'editor' && LARGE_FILES.includes(path.basename(file))
 
 const describe = (name: string, bytes: Uint8Array): SiteFile => ({
   path: name,

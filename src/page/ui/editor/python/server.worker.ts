@@ -38,9 +38,8 @@ async function start({ port, folder, files, added }: Extract<ToServer, { kind: '
   return libraryNames(libraries)
 }
 
-/** A site has the script compressed, and the development server as it is. */
 async function loadPyright(folder: EditorFolder): Promise<PyrightModule> {
   const [code] = await editorFiles(folder, '.js')
-  const address = code ? URL.createObjectURL(new Blob([code], { type: 'text/javascript' })) : `${folder.at}pyright.js`
+  const address = URL.createObjectURL(new Blob([code!], { type: 'text/javascript' }))
   return import(/* @vite-ignore */ address) as Promise<PyrightModule>
 }
