@@ -1,7 +1,11 @@
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
+import { text } from 'node:stream/consumers'
 import { isIgnoredName } from '../../contract/folder.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { killOnExit } from '../../node/bootstrap/kill-on-exit.mjs'
 import { withTemporaryFolder, writeFiles } from './folders.ts'
 import { lessonPath, WITHHELD, type Manifest } from './manifest.ts'
 import { NO_FILES, OUT_OF_MEMORY, parseGradeOutcome, type Outcome } from './outcome.ts'
@@ -31,33 +35,36 @@ export function gradeOne(autograder: string, manifest: Manifest, submission: str
     const sittingSeeds = seed === undefined ? undefined : { [LEARNER]: seed }
     const grading = gradingYaml(manifest, sittingSeeds)
     writeFiles(path.join(temp, WITHHELD), { 'grading.yaml': grading })
-    // Its output is captured: it may quote the learner, and GitHub reads commands from the log.
-    const { signal, stderr, error } = spawnSync(
-      process.execPath,
-      [
-        ...process.execArgv,
-        process.argv[1]!,
-        'grade',
-        '.',
-        '--lesson',
-        path.resolve(autograder, lessonPath(manifest)),
-        '--withheld',
-        path.join(temp, WITHHELD),
-        // The build has tried the solution. It would use up the learner's time, and some autograders do not have it.
-        '--no-proof',
-        '--out',
-        path.join(temp, 'out'),
-        '--jobs',
-        '1',
-        '--seconds',
-        String(DEFAULT_GRADING_SECONDS),
-        '--random-runs',
-        String(manifest.randomRuns),
-      ],
-      { cwd: path.dirname(folder), encoding: 'utf8', stdio: ['ignore', 'ignore', 'pipe'] },
-    )
+    const problem = await runGrader(path.dirname(folder), [
+      '--lesson',
+      path.resolve(autograder, lessonPath(manifest)),
+      '--withheld',
+      path.join(temp, WITHHELD),
+      // The build has tried the solution. It would use up the learner's time, and some autograders do not have it.
+      '--no-proof',
+      '--out',
+      path.join(temp, 'out'),
+      '--jobs',
+      '1',
+      '--seconds',
+      String(DEFAULT_GRADING_SECONDS),
+      '--random-runs',
+      String(manifest.randomRuns),
+    ]).catch(getErrorMessage)
     const results = path.join(temp, 'out', 'results.json')
     if (fs.existsSync(results)) return parseGradeOutcome(JSON.parse(fs.readFileSync(results, 'utf8')))
-    return { kind: 'broken', problem: error?.message ?? (signal === 'SIGKILL' ? OUT_OF_MEMORY : stderr.trim()) }
+    return { kind: 'broken', problem }
   })
+}
+
+/** Runs `faultline grade` on a folder. Returns what went wrong, in case it has written no results. */
+async function runGrader(cwd: string, options: string[]): Promise<string> {
+  // Its output is captured: it may quote the learner, and GitHub reads commands from the log.
+  const grader = spawn(process.execPath, [...process.execArgv, process.argv[1]!, 'grade', '.', ...options], {
+    cwd,
+    stdio: ['ignore', 'ignore', 'pipe'],
+  })
+  killOnExit(grader)
+  const [[, signal], stderr] = await Promise.all([once(grader, 'close'), text(grader.stderr)])
+  return signal === 'SIGKILL' ? OUT_OF_MEMORY : stderr.trim()
 }
