@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { lessons } from '../../tools/vite/lessons.ts'
-import { course, lesson } from '../cli/course.ts'
+import { course, lesson, SOLUTION } from '../cli/course.ts'
 import { tempFolder } from './temp.ts'
 
 /** Returns the plugin's output for a course with a valid lesson and one with a misspelt key. */
@@ -8,7 +8,7 @@ async function load(
   command: 'serve' | 'build',
   id: string,
   files?: Record<string, string>,
-): Promise<{ code: unknown; warnings: string[] }> {
+): Promise<{ code: unknown; warnings: string[]; emitted: string[] }> {
   const broken = lesson({ 'lesson.md': lesson()['lesson.md']!.replace('minutes', 'minuts') })
   const plugin = lessons(tempFolder(files ?? course(lesson(), broken))) as unknown as {
     configResolved(config: { command: string }): void
@@ -16,8 +16,9 @@ async function load(
   }
   plugin.configResolved({ command })
   const warnings: string[] = []
+  const emitted: string[] = []
   const context = {
-    emitFile() {},
+    emitFile: ({ fileName }: { fileName: string }) => emitted.push(fileName),
     warn: (text: string) => {
       warnings.push(text)
     },
@@ -25,7 +26,7 @@ async function load(
       throw new Error(text)
     },
   }
-  return { code: await plugin.load.call(context, id), warnings }
+  return { code: await plugin.load.call(context, id), warnings, emitted }
 }
 
 it('builds no page of lessons with problems', async () => {
@@ -44,6 +45,28 @@ it('shows the others while one is being written, and says what is wrong over tha
   await expect(load('serve', '\0virtual:lesson/01-part/02-hello')).rejects.toThrow(
     'This lesson has problems:\n  lessons/01-part/02-hello/lesson.md:5: minuts',
   )
+})
+
+it("[D11] a built page has the solutions of a course for self-study, but not those of a class's", async () => {
+  const hasSolution = async (command: 'serve' | 'build', settings: string): Promise<boolean> => {
+    const marked = lesson({ 'solution/greeter/main.py': `${SOLUTION}# only-in-the-solution\n` })
+    const files = { ...course(marked), 'lessons/course.yaml': settings }
+    const { code } = await load(command, '\0virtual:lesson/01-part/01-hello', files)
+    return String(code).includes('only-in-the-solution')
+  }
+  expect(await hasSolution('build', 'title: A class\n')).toBe(false)
+  expect(await hasSolution('build', 'title: A course\naudience: self-study\n')).toBe(true)
+  expect(await hasSolution('serve', 'title: A class\n')).toBe(true)
+})
+
+it('[D11] the editor of a class’s built page gets no built-in lesson to copy', async () => {
+  const copies = async (settings: string): Promise<string[]> => {
+    const parts = 'parts: [{part: faultline/rest-apis, lessons: [first-endpoint]}]\n'
+    const { emitted } = await load('build', '\0virtual:lessons', { 'lessons/course.yaml': settings + parts })
+    return emitted.filter((name) => name.startsWith('authoring/') && name.includes('first-endpoint'))
+  }
+  expect(await copies('title: A class\n')).toEqual([])
+  expect(await copies('')).toHaveLength(1)
 })
 
 it("[K7] has the course's name; what is wrong in course.yaml is said once, not for each lesson", async () => {

@@ -4,6 +4,7 @@ import type { Plugin } from 'vite'
 import { AUTHORING } from '../../src/contract/authoring-library.ts'
 import { toFileBytes } from '../../src/contract/files.ts'
 import type { SourceProblem } from '../../src/contract/lab.ts'
+import { isForClass } from '../../src/contract/lesson.ts'
 import type { SiteVersions } from '../../src/contract/sitting.ts'
 import type { Course } from '../../src/course/lesson/course.ts'
 import type { CourseText } from '../../src/course/lesson/course-text.ts'
@@ -33,22 +34,30 @@ const SUMMARIES = 'virtual:lesson-summaries'
 const REVIEWS = 'virtual:reviews'
 const LESSON = 'virtual:lesson/'
 
+const FOR_CLASS =
+  'The course is for a class, so its site has no solutions. To publish them, run `npx faultline build . --solutions`.'
+
 /** `root`: the folder that contains lessons/ and sandbox-templates/. */
 export function lessons(root = ROOT): Plugin {
   const watched = [path.join(root, 'lessons'), path.join(root, 'sandbox-templates')]
   let loading: Promise<LessonOnDisk[]> | undefined
   const loaded = (): Promise<LessonOnDisk[]> => (loading ??= readLessons(root))
-  let reading: Promise<CourseText> | undefined
-  const text = (): Promise<CourseText> => (reading ??= loaded().then((all) => courseText(root, all)))
   /** Ignores the problems of course.yaml, because each lesson reports them. */
   const about = async () => (await courseAt(root)).settings
+  let serving = false
+  /** [D11] Whatever is built may be published. The development server shows an author everything. */
+  const hasSolutions = async (): Promise<boolean> => serving || !isForClass(await about())
+  let showing: Promise<LessonOnDisk[]> | undefined
+  const shown = (): Promise<LessonOnDisk[]> =>
+    (showing ??= hasSolutions().then(async (has) => (has ? loaded() : withoutSolutions(await loaded()))))
+  let reading: Promise<CourseText> | undefined
+  const text = (): Promise<CourseText> => (reading ??= shown().then((all) => courseText(root, all)))
   const forAuthors = async (): Promise<Map<string, Uint8Array>> => {
     const { authoringFiles } = await own<typeof import('../../src/publish/site/authoring-files.ts')>(
       'src/publish/site/authoring-files.ts',
     )
-    return authoringFiles(root, await loaded(), { solutions: true })
+    return authoringFiles(root, await loaded(), { solutions: await hasSolutions() })
   }
-  let serving = false
   return {
     name: 'faultline:lessons',
     // Lets the plugin of packages use the same lessons, which take seconds to read.
@@ -57,7 +66,7 @@ export function lessons(root = ROOT): Plugin {
       serving = config.command === 'serve'
     },
     buildStart() {
-      loading = reading = undefined
+      loading = showing = reading = undefined
     },
     resolveId(id) {
       return [INDEX, GLOSSARY, SEARCH, SUMMARIES, REVIEWS].includes(id) || id.startsWith(LESSON) ? `\0${id}` : null
@@ -67,9 +76,9 @@ export function lessons(root = ROOT): Plugin {
       if (id === `\0${SEARCH}`) return jsonModule((await text()).search)
       if (id === `\0${SUMMARIES}`)
         return jsonModule(Object.fromEntries((await loaded()).map(({ lesson }) => [lesson.id, lesson.summary])))
-      if (id === `\0${REVIEWS}`) return reviewsModule(await loaded())
+      if (id === `\0${REVIEWS}`) return reviewsModule(await shown())
       if (id !== `\0${INDEX}` && !id.startsWith(`\0${LESSON}`)) return null
-      const all = await loaded()
+      const all = await shown()
       // Each lesson repeats the problems of course.yaml and of its module.yaml, so remove duplicates.
       const problems = [
         ...new Set([
@@ -91,6 +100,7 @@ export function lessons(root = ROOT): Plugin {
         if (!serving)
           for (const [fileName, source] of await forAuthors()) this.emitFile({ type: 'asset', fileName, source })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
+        if (!(await hasSolutions())) this.warn(FOR_CLASS)
         return indexModule(all, await about(), await versionsOf(root))
       }
       const found = all.find((one) => one.lesson.id === id.slice(LESSON.length + 1))
@@ -110,7 +120,7 @@ export function lessons(root = ROOT): Plugin {
       server.watcher.add(watched)
       const changed = (file: string): void => {
         if (!watched.some((folder) => file.startsWith(folder + path.sep))) return
-        loading = reading = undefined
+        loading = showing = reading = undefined
         for (const [id, module] of server.moduleGraph.idToModuleMap)
           if (/^\0virtual:(lesson|glossary|reviews)/.test(id)) server.moduleGraph.invalidateModule(module)
         server.ws.send({ type: 'full-reload' })
@@ -122,6 +132,13 @@ export function lessons(root = ROOT): Plugin {
 
 export const readLessons = async (root: string): Promise<LessonOnDisk[]> =>
   (await own<typeof import('../../src/course/lesson/load.ts')>('src/course/lesson/load.ts')).loadLessons(root)
+
+async function withoutSolutions(all: LessonOnDisk[]): Promise<LessonOnDisk[]> {
+  const { withoutSolution } = await own<typeof import('../../src/course/lesson/hide-solutions.ts')>(
+    'src/course/lesson/hide-solutions.ts',
+  )
+  return all.map(withoutSolution)
+}
 
 const courseAt = async (root: string): Promise<Course> =>
   (await own<typeof import('../../src/course/lesson/course.ts')>('src/course/lesson/course.ts')).readCourse(root)
