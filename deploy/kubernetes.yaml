@@ -1,6 +1,15 @@
 # A school with a PostgreSQL that you provide. Replace registry.example and school.example, and create two secrets:
 #   kubectl create secret generic school --from-literal=DATABASE_URL=postgres://...
 #   kubectl create secret tls school-tls --cert=FILE --key=FILE
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: school-backups
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: { storage: 20Gi }
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -16,7 +25,16 @@ spec:
       labels: { app: school-server }
     spec:
       automountServiceAccountToken: false
-      securityContext: { runAsNonRoot: true, fsGroup: 1000 }
+      # With the default policy, every start would make the backups readable by the group.
+      securityContext: { runAsNonRoot: true, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch }
+      # The servers share the volume of the backups, which most storage can attach to only one node. If yours offers
+      # ReadWriteMany, claim that above and delete this affinity.
+      affinity:
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app: school-server }
       containers:
         - name: server
           image: registry.example/school:1
@@ -25,6 +43,7 @@ spec:
             - course
             - --withheld=withheld
             - --data=/data
+            - --backups=/backups
             - --host=0.0.0.0
             - --url=https://school.example
             - --trust-proxy=1
@@ -45,9 +64,11 @@ spec:
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
           volumeMounts:
             - { name: data, mountPath: /data }
-      # With PostgreSQL, the data folder holds only the site, which the server builds when it starts.
+            - { name: backups, mountPath: /backups }
       volumes:
+        # With PostgreSQL, the data folder holds only the site and caches, which the server makes when it starts.
         - { name: data, emptyDir: {} }
+        - { name: backups, persistentVolumeClaim: { claimName: school-backups } }
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -29,8 +29,16 @@ function schemaOf(name: string) {
   return z.fromJSONSchema(schema as Parameters<typeof z.fromJSONSchema>[0])
 }
 
+interface Container {
+  args: string[]
+  resources: { limits?: { memory: string } }
+  volumeMounts?: { name: string; mountPath: string }[]
+}
+
 interface Resource {
-  spec: { template?: { spec: { containers: { args: string[]; resources: { limits?: { memory: string } } }[] } } }
+  kind: string
+  metadata: { name: string }
+  spec: { template?: { spec: { containers: Container[]; volumes?: object[] } } }
 }
 
 const compose = parse(read('compose.yaml'), { merge: true }) as {
@@ -47,7 +55,7 @@ it('the Compose file fits the Compose Specification', () => {
 
 it('the Kubernetes resources fit their schemas', () => {
   const schema = schemaOf('kubernetes.schema.json')
-  expect(resources).toHaveLength(4)
+  expect(resources).toHaveLength(5)
   for (const one of resources) {
     expect(schema.safeParse(one).error?.issues ?? []).toEqual([])
     expect(schema.safeParse({ ...one, spec: { ...one.spec, replica: 2 } }).success).toBe(false)
@@ -60,6 +68,14 @@ it('a worker in Kubernetes has memory for the largest lesson in all of its jobs 
   const jobs = Number(/--jobs=(\d+)/.exec(worker.args.join(' '))![1])
   const gibibytes = Number(/^(\d+)Gi$/.exec(worker.resources.limits!.memory)![1])
   expect(gibibytes).toBeGreaterThan(4 * jobs)
+})
+
+it('[SC186] on Kubernetes, the backups are on a volume that outlives the pods', () => {
+  const pod = resources.find(({ metadata }) => metadata.name === 'school-server')!.spec.template!.spec
+  const { args, volumeMounts } = pod.containers[0]!
+  const mount = volumeMounts!.find(({ mountPath }) => args.includes(`--backups=${mountPath}`))
+  const claim = resources.find(({ kind }) => kind === 'PersistentVolumeClaim')
+  expect(pod.volumes).toContainEqual({ name: mount?.name, persistentVolumeClaim: { claimName: claim?.metadata.name } })
 })
 
 it('[SC55] Kubernetes neither restarts a server nor takes it out of service when the workers are missing', () => {

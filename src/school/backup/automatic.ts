@@ -19,7 +19,8 @@ async function backUp(db: Db, folder: string, kind: string, time: string): Promi
   })
   const isOfKind = new RegExp(`^${kind}-${time.replaceAll(/\d/g, '\\d')}\\.backup$`)
   const all = fs.readdirSync(folder).filter((name) => isOfKind.test(name))
-  for (const name of all.sort().slice(0, -KEPT)) fs.rmSync(path.join(folder, name))
+  // Another server that shares the folder may have deleted it first.
+  for (const name of all.sort().slice(0, -KEPT)) fs.rmSync(path.join(folder, name), { force: true })
   return file
 }
 
