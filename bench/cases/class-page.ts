@@ -77,6 +77,7 @@ async function measureIn(folder: string, url: string, { minutes, learners: count
   /** Returns how many ms the start took, and then the first page. */
   async function start(): Promise<[number, number]> {
     await machines.stop()
+    await machines.previewChanges()
     const began = performance.now()
     await machines.start(1)
     const started = rounded(performance.now() - began)

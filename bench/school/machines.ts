@@ -10,6 +10,7 @@ export class Machines {
   #commands: string[] = []
   #ready = Promise.resolve('')
   #ended: SchoolProcess[] = []
+  #trial: SchoolProcess | undefined
   readonly #folder: string
   readonly #url: string
 
@@ -23,10 +24,21 @@ export class Machines {
     await this.stop()
     const apart = this.#url === '' ? 0 : workers
     this.#commands = [
-      `serve . --data data --port 0 --metrics-port 0 --yes --jobs ${workers - apart}`,
+      `serve . --data data --port 0 --metrics-port 0 --jobs ${workers - apart}${await this.previewChanges()}`,
       ...Array.from({ length: apart }, () => 'worker . --jobs 1'),
     ]
     await Promise.all(this.#commands.map((_, i) => this.#launch(i)))
+  }
+
+  /**
+   * The made-up term predates the split of a lesson, so its first start changes grades. Returns the option that agrees to
+   * that. Call it before a start that is timed.
+   */
+  async previewChanges(): Promise<string> {
+    const args = 'serve . --data data --dry-run'.split(' ')
+    const trial = (this.#trial ??= new SchoolProcess(BUNDLE, args, this.#folder, { DATABASE_URL: this.#url }))
+    await trial.ended
+    return / --agree \w+/.exec(trial.output)?.[0] ?? ''
   }
 
   #launch(i: number): Promise<unknown> {

@@ -43,7 +43,7 @@ export async function startSchool(
     }
     const command = [MAIN, 'serve', '.', '--data', 'data', '--jobs', '1', ...more]
     const child = spawn(process.execPath, [...command, ...flags], { cwd: root, stdio: ['ignore', 'ignore', 'pipe'] })
-    const ended = once(child, 'exit')
+    const ended = once(child, 'close')
     return { link: await ownerLinkOf(child.stderr, ended), end: () => (child.kill(), ended) }
   }
   const all = { 'lessons/course.yaml': JSON.stringify({ title: 'Web services', parts }), ...files }
@@ -55,7 +55,12 @@ export async function startSchool(
     async restart(changed) {
       await server.end()
       // The link says that it is ready.
-      server = await serve(changed, '--port', port, '--owner-link', '--yes')
+      const start = (...more: string[]) => serve(changed, '--port', port, '--owner-link', ...more)
+      server = await start().catch((refusal: Error) => {
+        const code = /--agree (\w+)/.exec(refusal.message)?.[1]
+        if (code === undefined) throw refusal
+        return start('--agree', code)
+      })
     },
     async stop() {
       await Promise.all(devices.splice(0).map((device) => device.close()))

@@ -160,14 +160,15 @@ it('[SC61] only the first start of a school of release 0.1 names the lessons tha
   fs.copyFileSync(released('school/school.backup'), at('old.backup'))
   expect(await faultline('restore old.backup --data old').ended).toBe(0)
   for (const isFirst of [true, false]) {
-    const server = faultline('serve . --data old --port 0 --jobs 1 --yes')
+    const serve = 'serve . --data old --port 0 --jobs 1'
+    const server = faultline(isFirst ? `${serve} ${await faultline(`${serve} --dry-run`).agreement()}` : serve)
     await server.origin()
     expect(server.output.includes('The course does not have it, so no gradebook shows'), server.output).toBe(isFirst)
     expect(await server.stop()).toBe(0)
   }
 })
 
-it('[SC137] [SC138] a school of release 1.1 is backed up before its upgrade, and changes no grade unasked', async () => {
+it('[SC137] [SC138] [SC187] a school of release 1.1 is backed up before its upgrade, and changes no grade unasked', async () => {
   const course = folder(releasedJson('1.1/course.json'))
   onTestFinished(course.remove)
   fs.copyFileSync(released('1.1/school/school.backup'), at('released.backup'))
@@ -180,16 +181,28 @@ it('[SC137] [SC138] a school of release 1.1 is backed up before its upgrade, and
   expect([await tried.ended, tried.output, fs.existsSync(at('released/backups'))]).toEqual([0, listed, false])
   const refused = faultline(serve)
   expect([await refused.ended, refused.output, backups()]).toEqual([2, listed, ['before-upgrade']])
-  expect(refused.output).toContain('--yes')
   const [first] = fs.readdirSync(at('released/backups'))
   expect(gunzipSync(fs.readFileSync(at(`released/backups/${first}`))).toString()).toContain(
     '"migration":"018-defences"',
   )
 
-  const agreed = faultline(`${serve} --yes`)
+  const agreement = await refused.agreement()
+  expect(await tried.agreement()).toBe(agreement)
+  const agreed = faultline(`${serve} ${agreement}`)
   await agreed.origin()
   expect([await agreed.stop(), agreed.output]).toEqual([0, listed])
   const again = faultline(serve)
   await again.origin()
   expect(backups().slice(0, 3)).toEqual(['before-change', 'before-upgrade', 'school'])
+  await again.stop()
+
+  // The option is still in the command when a lesson's rules change.
+  fs.mkdirSync(at('later'))
+  fs.writeFileSync(
+    at('later/grading.yaml'),
+    'lessons: {01-words: {due: 2020-01-01 12:00+00:00, late: 0%, weight: 2}}\n',
+  )
+  const later = faultline(`${serve} ${agreement} --withheld later`)
+  expect(await later.agreement()).not.toBe(agreement)
+  expect(await later.ended).toBe(2)
 })

@@ -47,6 +47,9 @@ export class SchoolProcess {
   /** Waits until a server listens. */
   origin = (): Promise<string> => this.says(/The school is at (\S+)\n/)
 
+  /** Waits until a server has listed changes of grades, and returns the option that agrees to them. */
+  agreement = (): Promise<string> => this.says(/(--agree \w+)\n/)
+
   stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number | null> {
     this.#child.kill(signal)
     return this.ended

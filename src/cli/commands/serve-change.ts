@@ -3,11 +3,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { UsageError } from '../../contract/usage-error.ts'
+import { digest } from '../../grading/grader.ts'
 import { OK } from '../../node/errors.ts'
 import { locateTrialDatabase } from '../../school/backup/trial-copy.ts'
 import { planChange, type ChangeOptions, type CourseChange } from '../../school/course/change.ts'
 import { formatCourseChange } from '../../school/course/change-report.ts'
 import type { DatabaseLocation } from '../../school/database/open.ts'
+import { courseDigest } from '../../school/ops/served-course.ts'
 import { openSchool, type School } from '../../school/school.ts'
 import { formatUpgrade, planUpgrade, type Upgrade } from '../../school/upgrades/from-1-1.ts'
 import { describeCorrections } from '../../school/upgrades/run.ts'
@@ -19,7 +21,7 @@ export async function announceChange(
   school: School,
   options: ChangeOptions,
   say: Say,
-): Promise<{ change: CourseChange; upgrade: Upgrade | null; isSerious: boolean; isSilent: boolean }> {
+): Promise<{ change: CourseChange; upgrade: Upgrade | null; isSerious: boolean; isSilent: boolean; code: string }> {
   const change = await planChange(school, options, say)
   const upgrade = await planUpgrade(school, change)
   const ofUpgrade = upgrade === null ? await describeCorrections(school, change) : formatUpgrade(upgrade)
@@ -27,14 +29,19 @@ export async function announceChange(
   if (report !== '') say(`\n${report}\n`)
   const isSerious =
     ofUpgrade !== '' || change.grades.length > 0 || change.lessons.some(({ advice }) => advice.length > 0)
-  return { change, upgrade, isSerious, isSilent: report === '' }
+  return { change, upgrade, isSerious, isSilent: report === '', code: agreementCode(school, change, options) }
 }
 
-/** [SC138] Throws unless somebody agrees. Without a terminal, nobody can. */
-export async function askToGoOn(): Promise<void> {
+/** [SC187] Names the course that somebody agrees to, so that an option left in a service's command agrees to no other. */
+const agreementCode = ({ course }: School, { entries }: CourseChange, { randomRuns }: ChangeOptions): string =>
+  digest([courseDigest(course, randomRuns), entries.map(({ id, formerIds }) => [id, formerIds])]).slice(0, 8)
+
+/** [SC138] Throws unless somebody agrees: in the terminal, or by having given the change's `code` as `--agree`. */
+export async function requireAgreement(code: string, agreed: string | undefined): Promise<void> {
+  if (agreed === code) return
   if (!process.stdin.isTTY || !process.stderr.isTTY)
     throw new UsageError(
-      'the school was not started, because there is no terminal in which to confirm these changes. If they are right, start it once with --yes.',
+      `the school was not started, because there is no terminal in which to confirm these changes. If they are right, start it with --agree ${code}`,
     )
   using terminal = createInterface({ input: process.stdin, output: process.stderr })
   const answer = await terminal.question('Serve this course? [y/N] ').catch(() => '')
@@ -51,7 +58,8 @@ export async function tryCourse(
 ): Promise<number> {
   await using scratch = await mkdtempDisposable(path.join(tmpdir(), 'faultline-trial-'))
   const school = await openSchool(await locateTrialDatabase(place, scratch.path, given.log), given, { say })
-  const { isSilent } = await announceChange(school, options, say).finally(() => school.close())
+  const { isSilent, isSerious, code } = await announceChange(school, options, say).finally(() => school.close())
   if (isSilent) say('Nothing has changed that affects grades, drafts or running exams.')
+  if (isSerious) say(`To agree to these changes without a terminal, start the school with --agree ${code}`)
   return OK
 }

@@ -36,7 +36,7 @@ import { applyChange } from '../../school/course/change.ts'
 import { applyUpgrade } from '../../school/upgrades/from-1-1.ts'
 import { finishUpgrades } from '../../school/upgrades/run.ts'
 import { warmGradeCache } from '../../school/teaching/warm-grade-cache.ts'
-import { announceChange, askToGoOn, tryCourse } from './serve-change.ts'
+import { announceChange, requireAgreement, tryCourse } from './serve-change.ts'
 
 export interface WorkerCommand {
   withheld?: string
@@ -57,7 +57,7 @@ export interface ServeCommand extends WorkerCommand {
   backups?: string
   renamed?: string[]
   dryRun?: boolean
-  yes?: boolean
+  agree?: string
 }
 
 const say = (text: string): void => void process.stderr.write(`${text}\n`)
@@ -89,8 +89,8 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   }
   const school = await openSchool(place, given, { beforeUpgrade: (db) => backUp('upgrade', db), say })
   running.defer(() => school.close())
-  const { change, upgrade, isSerious } = await announceChange(school, options, say)
-  if (isSerious && !options.yes) await askToGoOn()
+  const { change, upgrade, isSerious, code } = await announceChange(school, options, say)
+  if (isSerious) await requireAgreement(code, options.agree)
   const site = await buildSchoolSite(folder, data, { solutions: options.solutions ?? false, local: !options.url }, say)
   running.defer(await serveCourse(school, courseDigest(course, options.randomRuns)))
   if (isSerious) await backUp('change', school.db)

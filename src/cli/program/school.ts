@@ -62,7 +62,7 @@ export function addSchoolCommands(program: Command, done: Done): void {
       '--dry-run',
       'only say what this course and this version would do to the school’s grades, drafts and running exams',
     )
-    .option('--yes', 'agree to the changes of grades that a new course or version brings')
+    .option('--agree <code>', 'agree to the changes of grades that the school has listed with this code')
     .option('--renamed <old=new...>', 'move a renamed lesson’s grades, rules and drafts to its new id')
     .addHelpText('after', createHelpFooter('serve'))
     .action(async (course: string, options: ServeCommand) =>

@@ -66,8 +66,10 @@ export async function planChange(
   })
   const lessons = pairs.map(([earlier, next]) => {
     const successor = next.isRetired && !earlier.isRetired ? guessRenamedLesson(earlier, added) : undefined
-    const sentences = describeChange(earlier, next, usage.get(earlier.id) ?? UNUSED)
-    return { id: next.id, from: earlier.id, sentences, advice: successor ? [renameAdvice(next.id, successor.id)] : [] }
+    const used = usage.get(earlier.id) ?? UNUSED
+    const advice = successor ? [renameAdvice(next.id, successor.id)] : []
+    if (used.submissions + used.decisions > 0 && !isDeepStrictEqual(earlier.scheme, next.scheme)) advice.push(OF_SCHEME)
+    return { id: next.id, from: earlier.id, sentences: describeChange(earlier, next, used), advice }
   })
 
   const classes = await db.selectFrom('classes').select(['id', 'name']).orderBy('created_at').execute()
@@ -100,6 +102,9 @@ export async function planChange(
     classes,
   }
 }
+
+/** [SC188] The list of changed grades shows neither. */
+const OF_SCHEME = 'The new scheme can change totals, or release results that are held back.'
 
 const KEEPS_ITS_OWN = 'It has changed in the course. This class keeps its own edition.'
 

@@ -87,6 +87,7 @@ export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: U
         ]
       : []),
     ...(differs('policy') ? ['Its rules in grading.yaml have changed.'] : []),
+    ...(differs('scheme') ? ['Its scheme in grading.yaml has changed.'] : []),
     ...(differs('secret') && next.secret ? [DEFAULTS[next.secret]] : []),
     ...(differs('named') ? ['Its extensions, overrides or seeds in grading.yaml have changed.'] : []),
     ...(differs('digest') && running > 0 && !differs('checks')

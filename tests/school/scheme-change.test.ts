@@ -1,0 +1,33 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { expect, it } from 'vitest'
+import { announceChange } from '../../src/cli/commands/serve-change.ts'
+import { readSchoolCourse } from '../../src/school/school.ts'
+import { LESSON, useSchool } from './fixture.ts'
+import { addGraded, smallClass } from './grades.ts'
+
+const test = useSchool([LESSON], { 'grading.yaml': 'lessons: {01-first-endpoint: {release: on-request}}\n' })
+
+/** Returns what a start with this grading.yaml would do. */
+async function startWith(yaml: string) {
+  const withheld = path.join(test.school.course.folder, 'withheld')
+  fs.writeFileSync(path.join(withheld, 'grading.yaml'), yaml)
+  test.school.course = await readSchoolCourse(test.school.course.folder, withheld)
+  let said = ''
+  return { ...(await announceChange(test.school, { seconds: 300 }, (text) => (said += text))), said }
+}
+
+it('[SC187] [SC188] a school asks before grading.yaml releases results, and each change has a code of its own', async () => {
+  expect((await startWith('')).isSerious).toBe(false)
+  const { id, learner } = await smallClass(test)
+  await addGraded(test, id, learner)
+  const released = await startWith('')
+  expect(released).toMatchObject({
+    isSerious: true,
+    said: expect.stringContaining('release results that are held back'),
+  })
+  const weighted = await startWith('lessons: {01-first-endpoint: {release: on-request, weight: 2}}\n')
+  expect(weighted.isSerious).toBe(true)
+  expect(weighted.code).not.toBe(released.code)
+  expect((await startWith('')).code).toBe(released.code)
+})
