@@ -21,7 +21,7 @@ import {
   printPagesHint,
 } from '../host/print-addresses.ts'
 import { watchProject } from '../host/watch.ts'
-import { readCommands, readSchedule } from '../input/run-inputs.ts'
+import { readCommands, readSchedule, withRecordedSetUp } from '../input/run-inputs.ts'
 import { closeLog, openLog } from '../output/run-output.ts'
 import { assertReplaceableFile } from '../../node/output/named-file.ts'
 
@@ -61,7 +61,8 @@ export interface HostPlace {
 }
 
 /** `faultline host DIR`: runs a lab with real ports, in real time. */
-export async function hostCommand(dir: string, options: HostCommand, place: HostPlace): Promise<number> {
+export async function hostCommand(dir: string, given: HostCommand, place: HostPlace): Promise<number> {
+  const options = await withRecordedSetUp(given)
   let addresses: Address[] = []
   const onOpen = (opened: Address[], { lab }: RunRequest): void => {
     addresses = opened
@@ -149,8 +150,10 @@ async function hostProject(dir: string, project: Project, options: HostCommand, 
   await Promise.race([lab.over, interrupted])
   const summary = await lab.stop()
   if (log) await closeLog(log)
-  if (options.record !== undefined && summary && summary.hash !== '')
-    await writeFile(options.record, `${JSON.stringify({ ...scheduleOf(summary, seed, lab.epoch), machinesDiffer })}\n`)
+  if (options.record !== undefined && summary && summary.hash !== '') {
+    const recording = { ...scheduleOf(summary, seed, lab.epoch), machinesDiffer, before: options.before }
+    await writeFile(options.record, `${JSON.stringify(recording)}\n`)
+  }
   if (summary) printRunEnd(summary)
   return summary && hasEndedNormally(summary) ? OK : FAILED
 }

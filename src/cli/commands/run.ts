@@ -9,7 +9,7 @@ import { UnfinishedWork } from '../output/unfinished-work.ts'
 import { bad, dim, printLine, printJson, seconds, strong } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { runRequest } from '../../runtime/run-request.ts'
-import { readCommands, readSchedule } from '../input/run-inputs.ts'
+import { readCommands, readSchedule, withRecordedSetUp } from '../input/run-inputs.ts'
 import { closeLog, openLog, printEvent, writeLog } from '../output/run-output.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 import { billText, FunctionCostTracker } from '../output/function-costs.ts'
@@ -30,7 +30,8 @@ export interface RunCommand {
 }
 
 /** `faultline run DIR`: runs a lab without a page, as fast as possible. */
-export async function runCommand(dir: string, options: RunCommand): Promise<number> {
+export async function runCommand(dir: string, given: RunCommand): Promise<number> {
+  const options = await withRecordedSetUp(given)
   const { files, lab } = await readProject(dir, {
     own: options.log === undefined ? [] : [options.log],
     before: options.before ?? [],

@@ -6,12 +6,8 @@ import { faultSpecSchema } from '../../contract/faults.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { issueText } from '../../contract/schema-error-text.ts'
-import { listSetUpCommands } from '../../contract/set-up-commands.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { optionsText } from './options-text.ts'
-import { warn } from '../../node/warnings.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
-import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { scheduleSchema, type Schedule } from '../../checks/explore/schedule.ts'
 import { readFault as readSpec } from '../../checks/grade/read-fault.ts'
@@ -123,8 +119,16 @@ export function readFaults(source: string, index: number, what: string, otherwis
   )
 }
 
-/** A saved finding has this besides its schedule. */
+/** A saved finding or a recording has this besides its schedule. */
 const setUpSchema = z.object({ before: z.array(z.string()) })
+
+/** [CM6] Gives a replay the set-up steps of its schedule, unless `--before` names others. */
+export async function withRecordedSetUp<T extends { schedule?: string; before?: string[] }>(options: T): Promise<T> {
+  if (options.schedule === undefined || options.before?.length) return options
+  // `readSchedule` explains a file that cannot be read.
+  const source = await readFile(options.schedule).then(decodeText, () => '')
+  return { ...options, ...setUpSchema.safeParse(parseJson(source)).data }
+}
 
 /** `--schedule FILE`: reads a run that swarm or explore has saved. */
 export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
@@ -138,11 +142,6 @@ export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
   if (!lab.cluster && schedule.commands.some(({ command }) => command.type === 'kubectl'))
     throw new UsageError(
       `${what} has kubectl commands, but this lab has no cluster. Add --cluster, or an empty file ${CLUSTER_FILE}.`,
-    )
-  const before = setUpSchema.safeParse(parseJson(source)).data?.before ?? []
-  if (before.length > 0 && listSetUpCommands(lab).length === 0)
-    warn(
-      `${what} was recorded with set-up steps, and may go differently without them. Add${escapeControlChars(optionsText({ before }))}`,
     )
   return schedule
 }

@@ -47,8 +47,9 @@ projects:
     command: [swarm, ., --setup, 'GET http://api:8000/cups', --request, 'GET http://api:8000/mugs', --seeds, '1']
     code: 1
     prints: ["run one again: faultline swarm . --setup 'GET http://api:8000/cups' --request"]
-  replays a finding with a warning if its set-up is missing:
+  '[CM6] replays a finding with the set-up steps that it was found with':
     files:
-      found.json: '{"format": "faultline-schedule/1", "seed": 0, "until": 1, "commands": [], "before": ["api python slow.py"]}'
+      prepare.py: print('the tables are made')
+      found.json: '{"format": "faultline-schedule/1", "seed": 0, "until": 2000000000, "commands": [], "before": ["api python prepare.py"]}'
     command: [run, ., --schedule, found.json]
-    prints: ["Add --before 'api python slow.py'"]
+    prints: [the tables are made]
