@@ -116,7 +116,11 @@ const sittingSchema = z.strictObject({
     .optional()
     .describe('At most so many tasks of a sitting bring services of their own, unless `always` takes more'),
   every: z.number().min(1).default(10).describe('Minutes between two tasks'),
-  pause: z.int().min(0).optional().describe('Minutes of pause in all, a closed tab included; no limit without it'),
+  pause: z
+    .int()
+    .min(0)
+    .optional()
+    .describe('Minutes of pause in all, a closed tab included; by default 10 with `badge`, and otherwise no limit'),
   pass: z
     .string()
     .regex(/^\d{1,2}%$|^100%$/, 'this is no percentage, such as 70%')

@@ -16,6 +16,9 @@ import { filesUnder, foldersUnder } from './overlay.ts'
 import { taskSchema } from './schema.ts'
 import { readYaml } from './yaml.ts'
 
+/** Minutes. Without a limit, a candidate could read the tasks of an official exam, pause, and solve them at leisure. */
+const EXAM_PAUSE = 10
+
 interface Given {
   id: string
   start: Files
@@ -58,7 +61,7 @@ export function readSitting(
     ...(given.always ? { always: [...new Set(given.always)] } : {}),
     ...(given.tasksWithServices ? { tasksWithServices: given.tasksWithServices } : {}),
     every: given.every,
-    pause: given.pause ?? null,
+    pause: given.pause ?? (given.badge ? EXAM_PAUSE : null),
     pass: Number.parseInt(given.pass, 10) / 100,
     budget: given.budget,
     report: given.report,

@@ -116,6 +116,14 @@ it.each([
   expect((await read({ ...QUIZ, ...files })).problems).toMatchObject(problems)
 })
 
+it('limits the pause of an official exam that names none, but not that of a drill', async () => {
+  const pauseOf = async (badge: boolean) => {
+    const text = (QUIZ['lesson.md'] as string).replace('pause: 1, ', '').replace('badge: true', `badge: ${badge}`)
+    return (await read({ ...QUIZ, 'lesson.md': text })).lesson.sitting!.pause
+  }
+  expect([await pauseOf(true), await pauseOf(false)]).toEqual([10, null])
+})
+
 it('keeps the solutions out of the page if the result does not show them', async () => {
   const inPage = async (files: object) =>
     lessonModule(await read({ ...QUIZ, ...files }), { prose: new Map(), ofVariants: new Map() })
