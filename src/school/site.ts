@@ -6,6 +6,7 @@ import { escapeControlChars } from '../lib/terminal-text.ts'
 import { indexSetting } from '../node/packages/index-setting.ts'
 import { pageForAnyCourse } from '../publish/site/built-page.ts'
 import { siteCourse } from '../publish/site/course.ts'
+import { webContainerTags } from '../publish/site/isolated-page.ts'
 import { makeSite } from '../publish/site/make-site.ts'
 import { hashFolder, replaceFolder, sha256, sha256File, writeAtomic } from '../node/system/files.ts'
 
@@ -28,7 +29,7 @@ export async function buildSchoolSite(
   const { page, image } = await pageForAnyCourse()
   const files = [...course.files].map(([name, content]) => [name, sha256(content)])
   const ofFaultline = [hashFolder(page), sha256File(path.join(image, 'manifest.json'))]
-  const key = digest([course.look, forClass.inPage, files, options, ofFaultline])
+  const key = digest([course.look, forClass.inPage, files, options, ofFaultline, webContainerTags()])
   const stamp = `${out}.key`
   if (fs.existsSync(out) && fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === key) return out
   fs.rmSync(stamp, { force: true })

@@ -18,7 +18,7 @@ export const packingStep = (target: 'local' | 'host'): Step => ({
   name: 'Packing',
   inputs: [
     target,
-    sha256File(path.join(DIST, 'index.html')),
+    ...['index.html', 'isolated.html'].map((name) => sha256File(path.join(DIST, name))),
     stateOf(EDITOR, 'pyright.js'),
     ...[IMAGE, EDITOR].map((folder) => sha256File(path.join(folder, 'manifest.json'))),
     sha256File(path.join(HOST, 'files.json')),

@@ -7,7 +7,7 @@ import { hashFolder, listFiles, replaceFolder, sha256File } from '../../src/node
 import { collectSources } from '../../src/node/system/imports.ts'
 import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../../src/node/system/paths.ts'
 import { sourceDigest } from '../../src/node/versions.ts'
-import { isolatedPage } from '../../src/publish/site/isolated-page.ts'
+import { isolatedPage, webContainerTags } from '../../src/publish/site/isolated-page.ts'
 import { SITE } from '../../src/publish/site/site-folder.ts'
 import { HOST } from '../host/step.ts'
 import { wheelPath } from '../sandbox/fetch-wheels.ts'
@@ -62,7 +62,7 @@ let ofLessons: string | undefined
 /** Replaces the earlier build in dist/ with the page. With public/, that is enough for a browser on this machine. */
 export const pageStep = (target: 'local' | 'host'): Step => ({
   name: 'Page',
-  inputs: [target, ...pageInputs(), (ofLessons ??= hashOfFolder('lessons'))],
+  inputs: [target, webContainerTags(), ...pageInputs(), (ofLessons ??= hashOfFolder('lessons'))],
   outputs: ['index.html', 'isolated.html', 'sandbox/worker.js'].map((name) => path.join(DIST, name)),
   // Packing takes the page's files from that list.
   isWanted: listOwnFiles(DIST, SITE).length === 0,
