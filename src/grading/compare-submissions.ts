@@ -72,9 +72,16 @@ export async function findSimilarInThread(compared: LessonPrograms[]): Promise<S
   }
 }
 
-/** If the comparison fails, this prints a note; the grades are not affected. */
-export const findSimilarOrWarn = (compared: LessonPrograms[]): Promise<SimilarityMatch[]> =>
-  findSimilarInThread(compared).catch((error: unknown) => {
-    process.stderr.write(`The submissions could not be compared with each other: ${getErrorMessage(error)}\n`)
-    return []
-  })
+/** [GR9] A comparison that fails is a problem of the results, which would otherwise say that nobody has copied. */
+export const compareSubmissions = (
+  compared: LessonPrograms[],
+): Promise<{ similar: SimilarityMatch[]; problems: string[] }> =>
+  findSimilarInThread(compared).then(
+    (similar) => ({ similar, problems: [] }),
+    (error: unknown) => ({
+      similar: [],
+      problems: [
+        `The submissions could not be compared with each other (${getErrorMessage(error)}). The grades are not affected. Run the command again.`,
+      ],
+    }),
+  )

@@ -3,7 +3,11 @@ import path from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { selectTextFiles, type Files } from '../../src/contract/files.ts'
-import { findSimilarOrWarn, listLessonPrograms, extractLearnerProgram } from '../../src/grading/compare-submissions.ts'
+import {
+  findSimilarInThread,
+  listLessonPrograms,
+  extractLearnerProgram,
+} from '../../src/grading/compare-submissions.ts'
 import { loadGradedLessons } from '../../src/grading/course.ts'
 import { explainReservedFiles } from '../../src/grading/exported-files.ts'
 import { buildCheckRequest, type GradedLesson } from '../../src/grading/grader.ts'
@@ -64,7 +68,7 @@ async function pairsAmong(submissions: Record<string, Files>): Promise<string[][
     learner,
     program: extractLearnerProgram(graded, files),
   }))
-  return (await findSimilarOrWarn([{ lesson: '', given: listLessonPrograms(graded), handedIn }])).map(
+  return (await findSimilarInThread([{ lesson: '', given: listLessonPrograms(graded), handedIn }])).map(
     ({ learners }) => learners,
   )
 }

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { findSimilarOrWarn } from '../../src/grading/compare-submissions.ts'
+import { findSimilarInThread } from '../../src/grading/compare-submissions.ts'
 import { pythonTokens } from '../../src/grading/python-tokens.ts'
 import { selectTextFiles } from '../../src/contract/files.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
@@ -64,7 +64,7 @@ const [starter, solution] = [
   selectTextFiles(lesson.solution)['orders/main.py']!,
 ]
 const compareAll = (handedIn: Record<string, string>) =>
-  findSimilarOrWarn([
+  findSimilarInThread([
     {
       lesson: lesson.id,
       given: [starter, solution],

@@ -11,7 +11,7 @@ import type { Attempt } from '../../grading/attempts.ts'
 import { gradeAll, type BatchOptions } from '../../grading/grade-in-parallel.ts'
 import { describeUnmatchedNames, readClass, type Class, type ClassInputs } from '../../grading/read-class.ts'
 import {
-  findSimilarOrWarn,
+  compareSubmissions,
   collectProgramsToCompare,
   withoutGroupCopies,
   withoutPartners,
@@ -37,6 +37,7 @@ import { printLine, printJson } from '../output/print.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
 import { withManualPaths } from '../../node/manual-paths.ts'
 import { lockOutput } from '../../node/output/lock.ts'
+import { makePrivateFolder } from '../../node/output/private-folder.ts'
 
 export interface GradeCommand extends ClassInputs, BatchOptions {
   column?: string
@@ -57,6 +58,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const { learners, attempts, rules, gradebook } = group
   const solutions = options.proof === false ? [] : listSolutionJobs(group)
   const work = [...solutions, ...attempts]
+  makePrivateFolder(out)
   const grades = await gradeAll(work, options)
   const left = new Set(work.filter(({ key }) => !grades.has(key)).map(({ key }) => key)).size
   if (left > 0 || (options.shard && !lock.take('exclusive'))) {
@@ -74,6 +76,9 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const { course } = group
   const [edition] = listCourseEditions(group.offered)
   const compared = withoutGroupCopies(outcomes.standings, rules.groups)
+  const comparison = await compareSubmissions(
+    collectProgramsToCompare(compared, rules.lessons, (key) => byKey.get(key)!.files),
+  )
   const unweighted: Results = {
     ...outcomes,
     course: { title: group.title, version: await courseVersion(course) },
@@ -88,15 +93,13 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
       ...group.problems,
       ...outcomes.problems,
       ...listUnusedWithheldChecks(group),
+      ...comparison.problems,
       ...(filled?.problems ?? []),
       ...(unmatched.length > 0 ? [describeUnmatchedNames('gradebook', unmatched)] : []),
     ],
     notes: [...group.notes, ...(filled?.notes ?? [])],
     ...(options.locate && { places: await locateMistakes(outcomes.standings, byKey, options) }),
-    similar: withoutPartners(
-      await findSimilarOrWarn(collectProgramsToCompare(compared, rules.lessons, (key) => byKey.get(key)!.files)),
-      rules.groups,
-    ),
+    similar: withoutPartners(comparison.similar, rules.groups),
   }
   const results = group.conclude(unweighted)
   const evidence = await addEvidence(results, byKey)

@@ -12,6 +12,7 @@ import { parseSettings, readBranding, type Branding, type IssuerSettings } from 
 import { jsonText, readJson, readText } from './json-file.ts'
 import { writePublicFolder } from './public-folder.ts'
 import { hasRevokedKey, registerSchema, withBadges, type RegisterEntry } from './register.ts'
+import { makePrivateFolder } from '../../node/output/private-folder.ts'
 import { writeAtomic } from '../../node/system/files.ts'
 
 export const trustedIssuerSchema: z.ZodType<TrustedIssuer> = z.object({
@@ -118,6 +119,7 @@ export class IssuerFolder {
     const before = keys.at(-1)
     if (before) before.until ??= dateText(now)
     keys.push({ kid: `${this.settings.url}/keys/${keys.length + 1}.json`, jwk, from: dateText(now) })
+    makePrivateFolder(path.join(this.dir, 'private'))
     writeAtomic(path.join(this.dir, 'private', `${keys.length}.jwe`), locked, 0o600)
   }
 

@@ -1,7 +1,7 @@
-import fs from 'node:fs'
 import path from 'node:path'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import { makePrivateFolder } from '../../node/output/private-folder.ts'
 import { FileLock } from '../../node/system/file-lock.ts'
 import type { DatabaseLocation } from '../database/open.ts'
 
@@ -25,7 +25,7 @@ export function lockDataFolder(data: string, wayOut: string): () => void {
   using held = new DisposableStack()
   let isOwn: boolean
   try {
-    fs.mkdirSync(data, { recursive: true, mode: 0o700 })
+    makePrivateFolder(data)
     isOwn = held.use(new FileLock(path.join(data, 'lock'), PATIENCE_MS)).take()
   } catch (error) {
     throw new UsageError(`cannot write to the folder ${data} (${getErrorMessage(error)}). Name another with --data.`)

@@ -17,7 +17,7 @@ type Written = Pick<Results, 'ungraded' | 'excused' | 'totals' | 'problems'> & {
 /** Runs the command in this process, without its output, and without the worker that looks for copied code. */
 async function gradeQuietly(archive: string, course: string, out: string): Promise<Written> {
   const spies = [
-    vi.spyOn(comparing, 'findSimilarOrWarn').mockResolvedValue([]),
+    vi.spyOn(comparing, 'compareSubmissions').mockResolvedValue({ similar: [], problems: [] }),
     ...[process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true)),
   ]
   const options = { course, withheld: path.join(course, 'withheld'), out, seconds: 300, randomRuns: GRADED_RUNS }
