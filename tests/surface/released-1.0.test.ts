@@ -7,9 +7,10 @@ import { Grader } from '../../src/grading/grader.ts'
 import { gradeSubmission } from '../../src/school/submissions/grading.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import type { Person } from '../school/fixture.ts'
+import { expectSameResponses, since10 } from './released/announced.ts'
 import { released, releasedJson } from './released/files.ts'
 import { fixedIn } from './released/lesson-digests.ts'
-import { restoring, useReleasedSchool, withSecretHidden } from './released/school.ts'
+import { restoring, useReleasedSchool } from './released/school.ts'
 
 function courseWith(files: Record<string, string>): string {
   const { dir, remove } = folder(files)
@@ -39,9 +40,8 @@ describe('a school from the backup of release 1.0.0', () => {
       grades: [],
     })
     expect(test.report).toBe('')
-    // That address gave the preview of an edition, which is now that of choosing it.
-    for (const { who, address, body } of responses.filter((one) => !one.address.endsWith('/change')))
-      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(withSecretHidden(body))
+    expect(test.upgrade).toMatch(/changes 1 total:\n.*from 2 of 5 to 2 of 18\. Lessons without a deadline now count/)
+    await expectSameResponses(test, { people, responses, ...stopped }, since10)
   })
 
   it('grades a new submission to that lesson, with its withheld check', async () => {

@@ -3,12 +3,12 @@ import type { TimedCommand } from '../../src/contract/commands.ts'
 import type { Answer } from '../../src/contract/defence.ts'
 import { toDefenceId } from '../../src/contract/school-defences.ts'
 import type { DealtSitting, SittingUpdate } from '../../src/contract/school-exams.ts'
-import type { HistoryEntry } from '../../src/contract/school-teach.ts'
 import type { LessonStanding } from '../../src/contract/school.ts'
 import type { SittingRules } from '../../src/contract/sitting.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { startGrading } from '../../src/school/submissions/grading.ts'
 import type { Person } from '../school/fixture.ts'
+import { expectSameResponses, since11 } from './released/announced.ts'
 import { releasedJson } from './released/files.ts'
 import { restoring, useReleasedSchool } from './released/school.ts'
 
@@ -30,32 +30,6 @@ const test = useReleasedSchool('1.1/course.json', restoring('1.1/school/school.b
 const standingOf = async (who: Person, id: string) =>
   (await test.json<LessonStanding[]>(who, 'GET', `${inClass}/standings`)).find(({ lesson }) => lesson === id)!
 
-/** [SC174] Nobody had chosen when these are released, so whoever has no result yet now waits for it. */
-const withHeldDefaults = (body: object): object =>
-  JSON.parse(JSON.stringify(body), (key, value: Partial<LessonStanding> | null) => {
-    const held = [exam.lesson, toDefenceId(defence.lesson)]
-    // [SC176] It now has no effect without a roster, and is on by default.
-    if (key === 'isRosterOnly') return true
-    if (held.includes(key) && String(value) === 'not-done') return 'held'
-    return value?.release && !value.best && held.includes(value.lesson!) ? { ...value, release: 'on-request' } : value
-  }) as object
-
-/** The one total that the upgrade announces. */
-const withNewTotal = (body: object): object =>
-  JSON.parse(JSON.stringify(body), (_, value) =>
-    value?.outOf === 0 && value.lessons
-      ? { ...value, outOf: 48, lessons: { ...value.lessons, [defence.lesson]: 'counted' } }
-      : value,
-  )
-
-const [COPY, ORIGINAL] = ['d590c4dd-7ebe-49e6-a40a-e74618d7492c', '259ebf71-cbea-4213-aa39-d5e5c627b35f']
-
-/** [SC155] Learner Two's copy of the group's work has given way to the original. Their news is a digest of that id. */
-const withSharedHandIn = (body: object): object =>
-  JSON.parse(JSON.stringify(body), (_, value) =>
-    value?.best === COPY ? { ...value, best: ORIGINAL, news: expect.any(String) } : value,
-  )
-
 async function waitForGrade(who: Person, lesson: string): Promise<LessonStanding> {
   await test.json(people.owner, 'PUT', `${inClass}/scheme`, { lessons: { [lesson]: { release: 'at-once' } } })
   onTestFinished(await startGrading(test.school, { jobs: 1, seconds: 300 }))
@@ -74,14 +48,7 @@ it('a school of release 1.1.0 has the same groups, marks, held results, defences
   const reopenedAt = test.time
   onTestFinished(() => void (test.time = reopenedAt))
   test.time = stopped.stoppedAt
-  // The upgrade notes in the history that the running exam keeps its edition, and the total that changes.
-  const isOfUpgrade = ({ kind, at }: HistoryEntry) =>
-    ['course', 'correction'].includes(kind) && (at ?? 0) > stopped.stoppedAt
-  for (const { who, address, body } of responses) {
-    const now = await test.json(people[who], 'GET', address)
-    const kept = address.endsWith('/history') ? (now as HistoryEntry[]).filter((one) => !isOfUpgrade(one)) : now
-    expect(kept, `${who}: ${address}`).toMatchObject(withSharedHandIn(withNewTotal(withHeldDefaults(body))))
-  }
+  await expectSameResponses(test, { people, responses, ...stopped }, since11)
 })
 
 it('releases the result that it held', async () => {

@@ -4,7 +4,6 @@ import { pino } from 'pino'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { HistoryEntry } from '../../src/contract/school-teach.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
-import { applyChange, planChange } from '../../src/school/course/change.ts'
 import { openDatabase, type DatabaseLocation } from '../../src/school/database/open.ts'
 import type { Db } from '../../src/school/database/tables.ts'
 import { createApp } from '../../src/school/http/app.ts'
@@ -16,8 +15,9 @@ import { finishUpgrades } from '../../src/school/upgrades/run.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { folder } from '../cli/faultline.ts'
 import { TestSchool, type Person } from '../school/fixture.ts'
+import { expectSameResponses, since01, since10, since11 } from './released/announced.ts'
 import { released, releasedJson } from './released/files.ts'
-import { withSecretHidden } from './released/school.ts'
+import { takeUpCourse } from './released/school.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
@@ -50,10 +50,13 @@ async function restore(prefix: string, onPostgres: boolean, edit?: (db: Db, expe
   /** Takes the steps of `faultline serve` that come before `finishUpgrades`, and closes the school after `work`. */
   async function start(work: (test: TestSchool) => Promise<void>): Promise<void> {
     const test = new TestSchool()
-    test.school = await openSchool(place, { course: await readSchoolCourse(dir), log, now: () => expected.stoppedAt })
+    // What an upgrade adds to the history has to be later than what is there.
+    test.time = expected.stoppedAt + 1
+    test.school = await openSchool(place, { course: await readSchoolCourse(dir), log, now: () => test.time })
     test.app = createApp(test.school, expected.origin, ROUTES)
     try {
-      await applyChange(test.school, await planChange(test.school, { seconds: 300 }))
+      await takeUpCourse(test.school)
+      test.time = expected.stoppedAt
       await work(test)
     } finally {
       await test.school.close()
@@ -116,15 +119,16 @@ describe.each([
 })
 
 it.skipIf(whyNoPostgres()).each([
-  ['0.1.0', ''],
-  ['1.0.0', '1.0/'],
-  ['1.1.0', '1.1/'],
-])('[SC59] [SC67] the backup of release %s opens on a server (needs PostgreSQL)', async (_release, prefix) => {
-  const { start, people, responses } = await restore(prefix, true)
-  await start(async (test) => {
-    expect(await finish(test.school)).toBe('')
-    // An upgrade may add to the history.
-    for (const { who, address, body } of responses.filter((one) => !/\/(history|change)$/.test(one.address)))
-      expect(await test.json(people[who]!, 'GET', address), `${who}: ${address}`).toMatchObject(withSecretHidden(body))
-  })
-})
+  ['0.1.0', '', since01],
+  ['1.0.0', '1.0/', since10],
+  ['1.1.0', '1.1/', since11],
+])(
+  '[SC59] [SC67] the backup of release %s opens on a server (needs PostgreSQL)',
+  async (_release, prefix, announced) => {
+    const { start, ...recorded } = await restore(prefix, true)
+    await start(async (test) => {
+      expect(await finish(test.school)).toBe('')
+      await expectSameResponses(test, recorded, announced)
+    })
+  },
+)

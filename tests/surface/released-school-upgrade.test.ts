@@ -51,7 +51,9 @@ const test = useReleasedSchool('1.0/course.json', withDeadlines, stopped)
 
 it('[SC67] [SC110] the totals of a school of release 1.0.0 cover what is due after its upgrade', async () => {
   expect([migrationBefore, await isUpToDate(test.school.db)]).toEqual([{ max: '013-class-lessons' }, true])
-  const total = { total: 0, outOf: 2 }
+  // The overdue lesson is worth 2 points, and the one without a deadline 11.
+  const total = { total: 0, outOf: 13 }
+  expect(test.upgrade).toMatch(/Learner Two, total: .* to 0 of 13\. Lessons without a deadline now count/)
   const { rows } = await test.json<GradePage>(owner, 'GET', `${inClass}/grades`)
   expect(rows).toMatchObject([{ ...total, cells: { [lesson]: { points: 2, pointsMax: 5 } } }, total])
   expect(await test.json(one, 'GET', `${inClass}/total`)).toMatchObject(total)

@@ -13,6 +13,7 @@ import { checkBadge, type TrustedIssuer } from '../../src/course/certify/check-b
 import { extractBadgeToken } from '../../src/course/certify/extract-token.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import type { Person } from '../school/fixture.ts'
+import { expectSameResponses, since01 } from './released/announced.ts'
 import { released, releasedJson } from './released/files.ts'
 import { restoring, useReleasedSchool } from './released/school.ts'
 
@@ -33,15 +34,6 @@ const { origin, stoppedAt, inClass, gradebook, exam, responses } = releasedJson<
   exam: { lesson: string; address: string; dealt: Omit<DealtSitting, 'silent'>; secondRepair: TimedCommand }
   responses: { who: keyof typeof people; address: string; body: object }[]
 }>('school/expected.json')
-
-/** [SC174] Nobody had chosen a limit for the exam. */
-const withOneAttempt = (body: object): object =>
-  JSON.parse(JSON.stringify(body), (key, value: Record<string, unknown> | null) => {
-    if (key === exam.lesson && value?.['attempts'] === null) return { ...value, attempts: 1 }
-    return value?.['lesson'] === exam.lesson && value['attemptsAllowed'] === null
-      ? { ...value, attemptsAllowed: 1 }
-      : value
-  }) as object
 
 const unpack = (data: string): Promise<void> =>
   pipeline(fs.createReadStream(released('school/data.tar.br')), createBrotliDecompress(), unpackTar(data))
@@ -70,8 +62,7 @@ describe.each([
   it('has the same people, rules, work and grades', async () => {
     expect(test.change).toMatchObject({ before: null, lessons: [], grades: [] })
     expect(test.report).toBe('')
-    for (const { who, address, body } of responses)
-      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(withOneAttempt(body))
+    await expectSameResponses(test, { people, responses, stoppedAt }, since01)
     // The heading has the title of a built-in lesson, which may change.
     const rowsOf = (csv: string): string[] => csv.split('\n').slice(1)
     const exported = await test.send(people.owner, 'GET', `${inClass}/gradebook.csv`)

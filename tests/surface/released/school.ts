@@ -7,7 +7,7 @@ import { createApp } from '../../../src/school/http/app.ts'
 import { getEmbeddedDatabasePath } from '../../../src/school/ops/data-folder.ts'
 import { claimCourse, courseDigest } from '../../../src/school/ops/served-course.ts'
 import { ROUTES } from '../../../src/school/routes.ts'
-import { openSchool, readSchoolCourse } from '../../../src/school/school.ts'
+import { openSchool, readSchoolCourse, type School } from '../../../src/school/school.ts'
 import { applyUpgrade, formatUpgrade, planUpgrade } from '../../../src/school/upgrades/from-1-1.ts'
 import { finishUpgrades } from '../../../src/school/upgrades/run.ts'
 import { faultline, folder } from '../../cli/faultline.ts'
@@ -33,6 +33,16 @@ class UpgradedSchool extends TestSchool {
   upgrade = ''
 }
 
+/** The steps of `faultline serve` between opening the school and `finishUpgrades`. */
+export async function takeUpCourse(school: School): Promise<Pick<UpgradedSchool, 'change' | 'upgrade'>> {
+  const change = await planChange(school, { seconds: 300 })
+  const upgrade = await planUpgrade(school, change)
+  if (upgrade) await applyUpgrade(school, upgrade)
+  await claimCourse(school.db, courseDigest(school.course), true)
+  await applyChange(school, change)
+  return { change, upgrade: upgrade ? formatUpgrade(upgrade) : '' }
+}
+
 /** Opens a released school for the tests around the call, a minute after it stopped. */
 export function useReleasedSchool(
   courseFile: string,
@@ -52,14 +62,7 @@ export function useReleasedSchool(
     const log = pino({ level: 'error' })
     test.school = await openSchool({ folder: getEmbeddedDatabasePath(data) }, { course, log, now: () => test.time })
     test.app = createApp(test.school, origin, ROUTES)
-    test.change = await planChange(test.school, { seconds: 300 })
-    const upgrade = await planUpgrade(test.school, test.change)
-    if (upgrade) {
-      test.upgrade = formatUpgrade(upgrade)
-      await applyUpgrade(test.school, upgrade)
-    }
-    await claimCourse(test.school.db, courseDigest(course), true)
-    await applyChange(test.school, test.change)
+    Object.assign(test, await takeUpCourse(test.school))
     await finishUpgrades(test.school, (text) => (test.report += text))
     await settleAllSittings(test.school)
   })
@@ -69,9 +72,3 @@ export function useReleasedSchool(
   })
   return test
 }
-
-/** Release 1.0 showed a learner the title and the message of this withheld check. The rest of the response stands. */
-export const withSecretHidden = (body: object): object =>
-  JSON.parse(JSON.stringify(body), (_, value) =>
-    value?.title === 'Secret path' && 'outcome' in value ? { ...value, title: 'A hidden check', message: '' } : value,
-  )
