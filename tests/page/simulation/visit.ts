@@ -1,0 +1,201 @@
+import { DESKS, PEOPLE, type Browser, type Button, type Person, type Screen, type Tab } from './browser.ts'
+import { findLeak, LAWS } from './laws.ts'
+import { isDesk, Ledger, type Work } from './ledger.ts'
+import type { Situation, Step } from './steps.ts'
+
+export class Violation extends Error {}
+
+interface OpenTab {
+  tab: Tab
+  /** What it showed when it was last in front. */
+  screen: Screen
+  /** The requests of its run, in order. */
+  sent: { words: string; token: string }[]
+  isRewound: boolean
+}
+
+/** A person's time in one browser: takes each step, enters it in the ledger, and checks the laws. */
+export class Visit {
+  readonly #browser: Browser
+  readonly #ledger = new Ledger()
+  /** The one in front comes first. */
+  readonly #tabs: OpenTab[] = []
+  #isOffline = false
+  #isFull = false
+  /** Who has asked to erase their work. The page then either does that, or asks first. */
+  #erasing: Person | null = null
+
+  constructor(browser: Browser) {
+    this.#browser = browser
+  }
+
+  get situation(): Situation {
+    const [{ screen }, ...others] = this.#tabs as [OpenTab, ...OpenTab[]]
+    const troubles = { isOffline: this.#isOffline, isFull: this.#isFull }
+    return { browser: this.#browser, screen, others: others.map((one) => one.screen.place), ...troubles }
+  }
+
+  /** Rejects with a Violation if a law is broken afterwards. */
+  async take(step: Step): Promise<void> {
+    // Nobody walks away from a shared computer before it has signed them out.
+    const isHasty = step.isHasty && this.#front.screen.place !== 'account'
+    await this.#act(step)
+    if (!isHasty) await this.#browser.rest()
+    const [browser, ledger, front] = [this.#browser, this.#ledger, this.#front]
+    const screen = (front.screen = await front.tab.look())
+    if (!screen.isLabUp) Object.assign(front, { sent: [], isRewound: false })
+    if (this.#erasing !== null && screen.person !== this.#erasing) this.#noteErasing(this.#erasing)
+    this.#erasing = null
+    const stored = await browser.stored()
+    const state = { isAtRest: !isHasty, isHealthy: !this.#isOffline && !this.#isFull }
+    const evidence = { browser, ledger, screen, stored, dump: JSON.stringify(stored), ...state }
+    for (const law of LAWS) {
+      const broken = law(evidence)
+      if (broken) throw new Violation(broken)
+    }
+    ledger.see(front.tab, screen)
+  }
+
+  /** Mends everything, restarts the browser, and has each person look for all their work. */
+  async audit(): Promise<void> {
+    if (this.#isOffline) await this.take({ do: 'suffer', trouble: 'go online' })
+    if (this.#isFull) await this.take({ do: 'suffer', trouble: 'free the storage' })
+    for (let left = this.#tabs.length; left > 0; left--) await this.take({ do: 'close', isCrash: false })
+    for (const person of PEOPLE) {
+      const desks = DESKS.filter((desk) =>
+        this.#ledger.owed.some((work) => work.person === person && work.desk === desk),
+      )
+      if (desks.length > 0) await this.#become(person)
+      for (const place of desks) {
+        await this.take({ do: 'visit', place })
+        if (this.#front.screen.text === null) throw new Violation(`The ${place} cannot be opened for editing.`)
+        if (this.#front.screen.lock !== 'editing') throw new Violation(`The only tab cannot edit the ${place}.`)
+      }
+      if (desks.length > 0) await this.take({ do: 'visit', place: 'home' })
+    }
+  }
+
+  get #front(): OpenTab {
+    return this.#tabs[0]!
+  }
+
+  async #become(person: Person): Promise<void> {
+    if (this.#front.screen.person === person) return
+    if (this.#front.screen.person !== 'guest') {
+      await this.take({ do: 'visit', place: 'account' })
+      await this.take({ do: 'press', button: 'sign out', clicks: 1 })
+    }
+    if (person !== 'guest') await this.take({ do: 'sign in', learner: person, isShared: false })
+  }
+
+  async #act(step: Step): Promise<void> {
+    if (step.do === 'open a tab') return this.#openTab()
+    const [ledger, front] = [this.#ledger, this.#front]
+    const { tab, screen } = front
+    if (['visit', 'back', 'reload', 'close', 'sign in'].includes(step.do)) this.#leave()
+    switch (step.do) {
+      case 'visit':
+        return tab.visit(step.place)
+      case 'back':
+        return tab.back()
+      case 'reload':
+        return tab.reload()
+      case 'switch tabs':
+        this.#tabs.push(this.#tabs.shift()!)
+        return void (await this.#front.tab.look())
+      case 'close':
+        await tab.close(step.isCrash)
+        this.#tabs.shift()
+        return this.#tabs.length === 0 ? this.#openTab() : void (await this.#front.tab.look())
+      case 'type': {
+        const words = ledger.invent(screen.person, 'typed')
+        if (isDesk(screen.place)) ledger.owed.push({ person: screen.person, desk: screen.place, words, onlyIn: tab })
+        return tab.type(words)
+      }
+      case 'send': {
+        const request = { words: ledger.invent(screen.person, 'sent'), token: ledger.invent(screen.person, 'secret') }
+        // A request in the past replaces what came after it.
+        front.sent = [...(front.isRewound ? front.sent.slice(0, 1) : front.sent), request]
+        front.isRewound = false
+        return tab.send(request.words, request.token)
+      }
+      case 'share': {
+        const later = front.isRewound ? front.sent.slice(1) : []
+        const leak = findLeak(await tab.share(), [
+          ...front.sent.map((one) => one.token),
+          ...later.map((one) => one.words),
+        ])
+        if (leak) throw new Violation(leak)
+        return
+      }
+      case 'press':
+        this.#notePress(step.button)
+        return tab.press(step.button, step.clicks)
+      case 'sign in':
+        ledger.of(step.learner).isErased = false
+        return tab.signIn(step.learner, step.isShared)
+      case 'suffer':
+        if (step.trouble === 'pass midnight') ledger.passNight()
+        if (step.trouble.endsWith('line')) this.#isOffline = step.trouble === 'go offline'
+        if (step.trouble.endsWith('storage')) this.#isFull = step.trouble === 'fill the storage'
+        return this.#browser.cause(step.trouble)
+      case 'wait':
+    }
+  }
+
+  async #openTab(): Promise<void> {
+    const tab = await this.#browser.openTab()
+    this.#tabs.unshift({ tab, screen: await tab.look(), sent: [], isRewound: false })
+  }
+
+  /** Whoever leaves a page that says it cannot store their work has been told that they lose it. */
+  #leave(): void {
+    const { tab, screen } = this.#front
+    Object.assign(this.#front, { sent: [], isRewound: false })
+    if (screen.save === 'unsaved' || screen.lock === 'conflict') this.#ledger.forgive(({ onlyIn }) => onlyIn === tab)
+  }
+
+  /** A double click is one decision. */
+  #notePress(button: Button): void {
+    const [ledger, front] = [this.#ledger, this.#front]
+    const { person, place, question, text } = front.screen
+    const account = ledger.of(person)
+    const sitting = account.sittings.get(place!)
+    const isHere = (work: Work): boolean => work.person === person && work.desk === place && work.words !== null
+    const meaning = button === 'confirm' ? (`confirm ${question!}` as const) : button
+    switch (meaning) {
+      case 'solve':
+        return void account.solved.add(place!)
+      case 'confirm solution':
+        return void account.aided.add(place!)
+      case 'keep mine':
+        return ledger.forgive((work) => isHere(work) && !text!.includes(work.words!))
+      case 'keep theirs':
+        return ledger.forgive((work) => isHere(work) && work.onlyIn === front.tab)
+      case 'begin':
+        return void account.sittings.set(place!, sitting ?? { isPaused: false, isHandedIn: false, isOvernight: false })
+      case 'pause':
+      case 'resume':
+        return void (sitting!.isPaused = meaning === 'pause')
+      case 'confirm hand in':
+        return void Object.assign(sitting!, { isHandedIn: true, isPaused: false })
+      case 'answer':
+        return void Object.assign(account, { answers: account.answers + 1, review: 'answered' })
+      case 'rewind':
+        return void (front.isRewound = true)
+      case 'confirm erase':
+        // The dialog has named what the school lacks.
+        ledger.forgive((work) => work.person === person)
+        return this.#noteErasing(person)
+      case 'sign out and erase':
+        return void (this.#erasing = person)
+      default:
+    }
+  }
+
+  #noteErasing(person: Person): void {
+    const account = this.#ledger.of(person)
+    account.isErased = true
+    account.sittings.clear()
+  }
+}
