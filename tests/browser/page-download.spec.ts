@@ -1,52 +1,17 @@
-import fs from 'node:fs'
-import type { ServerResponse } from 'node:http'
-import path from 'node:path'
-import { gunzipSync, gzipSync } from 'node:zlib'
-import { sha256 } from '../../src/node/system/files.ts'
+import { gzipSync } from 'node:zlib'
 import { DIST } from '../../src/node/system/paths.ts'
-import type { ImageManifest } from '../../src/process/image.ts'
-import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { violations } from './axe.ts'
+import { serveChangingSite, updatePage, updateSandbox, type ChangingSite } from './changing-site.ts'
 import { downloadForOffline, offlineRow } from './offline.ts'
 import { editorReady, LAPTOP, PHONE, replaceFile, SLOW } from './page.ts'
 import { allowPythonHelp } from './python-help.ts'
 import { expect, test as base, type Page } from './test.ts'
 
-const BASE = '/courses/autumn/'
-
-interface Site {
-  url: string
-  /** Responses that replace the site's files. */
-  instead: Record<string, (response: ServerResponse) => void>
-  asked: string[]
-  setOnline(isOnline: boolean): Promise<void>
-}
-
-const test = base.extend<{ site: Site }>({
+const test = base.extend<{ site: ChangingSite }>({
   site: async ({ context }, use) => {
-    const instead: Site['instead'] = {}
-    const asked: string[] = []
-    const start = (port: number) =>
-      serve({
-        root: DIST,
-        port,
-        base: BASE,
-        before(request, response) {
-          const name = request.url!.split('?')[0]!.slice(BASE.length)
-          asked.push(name)
-          instead[name]?.(response)
-          return name in instead
-        },
-      })
-    let server: RunningServer | null = await start(0)
-    const { url, port } = server
-    async function setOnline(isOnline: boolean): Promise<void> {
-      await server?.close()
-      server = isOnline ? await start(port) : null
-      await context.setOffline(!isOnline)
-    }
-    await use({ url, instead, asked, setOnline })
-    await server?.close()
+    const site = await serveChangingSite(DIST)
+    await use({ ...site, setOnline: (isOnline) => site.setOnline(isOnline).then(() => context.setOffline(!isOnline)) })
+    await site.setOnline(false)
   },
 })
 test.use({ serviceWorkers: 'allow', viewport: LAPTOP })
@@ -54,7 +19,6 @@ test.describe.configure({ timeout: 600_000 })
 
 const COURSE = 'The whole course'
 const FIRST = /^Part 1:/
-const read = (name: string): Buffer => fs.readFileSync(path.join(DIST, name))
 const shot = (page: Page, name: string) => page.screenshot({ path: test.info().outputPath(`${name}.png`) })
 const press = (page: Page, row: string | RegExp, name: string) =>
   offlineRow(page, row)
@@ -74,7 +38,7 @@ async function open(page: Page, address: string): Promise<void> {
   await page.goto(address)
 }
 
-async function check(page: Page, site: Site, lesson: string): Promise<void> {
+async function check(page: Page, site: ChangingSite, lesson: string): Promise<void> {
   await open(page, `${site.url}#/lesson/${lesson}`)
   await editorReady(page)
   await page.getByRole('button', { name: 'Check', exact: true }).first().click()
@@ -206,17 +170,11 @@ test('[K25] the index follows the cache, and updates of the site', async ({ page
   await page.goto(`${site.url}#/offline`)
   await downloadForOffline(page, FIRST)
 
-  const archive = gunzipSync(read('sandbox/rare.zip.gz'))
-  archive[10]! ^= 1
-  const manifest = JSON.parse(read('sandbox/manifest.json').toString()) as ImageManifest
-  manifest.files.find((file) => file.path === 'rare.zip')!.sha256 = sha256(archive)
-  site.instead['sandbox/rare.zip.gz'] = (response) => response.end(gzipSync(archive, { level: 1 }))
-  site.instead['sandbox/manifest.json'] = (response) => response.end(JSON.stringify(manifest))
+  updateSandbox(site)
   expect(await update()).toBeLessThan(10)
 
   // A new page needs the scripts that were made with it.
-  const worker = read('service-worker.js').toString().replace('"version":"', '"version":"new')
-  site.instead['service-worker.js'] = (response) => response.setHeader('content-type', 'text/javascript').end(worker)
+  updatePage(site)
   await page.evaluate(async () => {
     const changed = new Promise((resolve) => {
       navigator.serviceWorker.addEventListener('controllerchange', resolve)

@@ -23,7 +23,7 @@ const REAL_SITE = specs(
   ],
   // The site's own files, as they are packed and served.
   ...['whole-site', 'serving', 'self-test', 'page-download', 'page-offline', 'page-updated', 'open-command'],
-  'container-on-pages',
+  ...['page-restart', 'container-on-pages'],
 )
 
 /** These make their own site, or need none. A lesson that they name is the real one. */
