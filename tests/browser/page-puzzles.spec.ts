@@ -68,6 +68,9 @@ test('[RV9] [RV10] [RV12] a visitor makes it charge twice in their own way, and 
   await page.reload()
   await expect(page.getByRole('link', { name: /Solved$/ })).toHaveText([/charge twice/])
   await look(page, 'list')
+  await page.getByRole('link', { name: /Solved$/ }).click()
+  await expect(page.getByText('You have solved this puzzle before')).toBeVisible()
+  await look(page, 'again')
 
   await page.evaluate(() => localStorage.clear())
   await page.goto(link)

@@ -22,17 +22,27 @@ interface TrialState {
 export type TrialStore = StoreApi<TrialState>
 
 const keyOf = (made: readonly Move[]): string => JSON.stringify(made.map(({ action }) => action))
+const listBeginnings = (made: readonly Move[]): Move[][] => made.map((_, i) => made.slice(0, i + 1))
 
 /**
  * [RV8] Somebody's moves on a bench. After each change, all of them run again in a fresh lab. Runs are deterministic, so
  * that looks like one lab that goes on, and undoing needs no run.
+ *
+ * [RV16] With `isWon`, each move that is made gets a run of its own, and those after the winning one are dropped.
  */
-export function createTrial(bench: Pick<Bench, 'run' | 'maxMoves'>): TrialStore {
+export function createTrial(
+  bench: Pick<Bench, 'run' | 'maxMoves'>,
+  isWon?: (result: TrialResult) => boolean,
+): TrialStore {
   const results = new Map<string, TrialResult>()
+  /** The beginnings that end with a move which may have won. */
+  const toJudge = new Set<string>()
   let isRunning = false
 
-  function show(made: readonly Move[]): void {
-    const known = made.map((_, i) => results.get(keyOf(made.slice(0, i + 1))))
+  function show(given: readonly Move[]): void {
+    const all = listBeginnings(given).map((moves) => results.get(keyOf(moves)))
+    const length = all.findIndex((result) => result !== undefined && isWon?.(result)) + 1 || given.length
+    const [made, known] = [length < given.length ? given.slice(0, length) : given, all.slice(0, length)]
     const isSettled = made.length === 0 || known.at(-1) !== undefined
     store.setState({ made, isSettled, result: known.findLast((one) => one !== undefined) ?? null, problem: '' })
   }
@@ -42,8 +52,10 @@ export function createTrial(bench: Pick<Bench, 'run' | 'maxMoves'>): TrialStore 
     if (isRunning) return
     isRunning = true
     for (let now = store.getState(); !now.isSettled && now.problem === ''; now = store.getState()) {
+      const moves =
+        listBeginnings(now.made).find((one) => toJudge.has(keyOf(one)) && !results.has(keyOf(one))) ?? now.made
       try {
-        results.set(keyOf(now.made), await bench.run(now.made.map(({ action }) => action)))
+        results.set(keyOf(moves), await bench.run(moves.map(({ action }) => action)))
         show(store.getState().made)
       } catch (error) {
         if (store.getState().made === now.made) store.setState({ problem: getErrorMessage(error) || String(error) })
@@ -69,7 +81,10 @@ export function createTrial(bench: Pick<Bench, 'run' | 'maxMoves'>): TrialStore 
     },
     make(move) {
       const { made, replace } = get()
-      if (made.length < bench.maxMoves) replace(addMove(made, move))
+      if (made.length >= bench.maxMoves) return
+      const next = addMove(made, move)
+      if (isWon) toJudge.add(keyOf(next))
+      replace(next)
     },
     replace(made) {
       show(made)

@@ -6,7 +6,7 @@ import { getFileText } from '../../../contract/files.ts'
 import type { ListedPuzzle } from '../../../course/review/list-puzzles.ts'
 import type { Bench } from '../../stores/review/bench.ts'
 import type { Puzzles } from '../../stores/review/puzzles.ts'
-import { createTrial } from '../../stores/review/trial.ts'
+import { playPuzzle } from '../../stores/review/puzzle-play.ts'
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
@@ -54,40 +54,36 @@ export function PuzzlePage(props: Props) {
 function Playing({ bench, puzzles, listed, shared }: Props & { bench: Bench }) {
   const { puzzle } = listed
   const source = getFileText(bench.files, puzzle.code.path)!
-  const [trial] = useState(() => createTrial(bench))
-  const { made, result, prepare, replace } = useStore(trial)
+  const [play] = useState(() => playPuzzle(puzzle.id, bench, puzzles))
+  const { trial, wasSolved, hasWatched, watch } = useStore(play)
+  const { made, result, prepare } = useStore(trial)
   useEffect(() => prepare(), [prepare])
   const [hints, setHints] = useState(0)
-  /** The moves that the visitor is watching instead of making. */
-  const [watched, setWatched] = useState<typeof made | null>(null)
-  const watch = (moves: typeof made) => {
-    setWatched(moves)
-    replace(moves)
-  }
   const evidence = result?.outcome.evidence ?? ''
   const isSolved = evidence !== ''
-  const isOwn = made !== watched
-  // Moves that were made while the winning one ran are not part of the solution.
-  const solution = made.slice(0, result?.outcome.steps.length ?? 0)
-  useEffect(() => {
-    if (isSolved && solution.length < made.length) replace(solution)
-    if (isSolved && isOwn) puzzles.markSolved(puzzle.id)
-  })
   return (
     <>
       <div className={styles.reading}>
         <PuzzleCode puzzle={puzzle} source={source} showsBug={isSolved} />
       </div>
       <div className={styles.playing}>
+        {wasSolved && !isSolved && (
+          <p className={styles.shared}>
+            You have solved this puzzle before, and can play it again.
+            <Button size="sm" onPress={() => watch(puzzle.solution)}>
+              Show the explanation
+            </Button>
+          </p>
+        )}
         {shared !== undefined && !isSolved && <SharedSolution puzzle={puzzle} text={shared} onWatch={watch} />}
         {isSolved && (
           <Solved
             puzzles={puzzles}
             listed={listed}
             source={source}
-            solution={solution}
+            solution={made}
             evidence={evidence}
-            isOwn={isOwn}
+            isOwn={!hasWatched}
           />
         )}
         <Board

@@ -19,7 +19,7 @@ interface Props {
   source: string
   solution: readonly Move[]
   evidence: string
-  /** False if the visitor has only watched the moves. */
+  /** False if the visitor has watched a solution. */
   isOwn: boolean
 }
 
