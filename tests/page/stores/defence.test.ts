@@ -85,6 +85,14 @@ describe('[DF10] a defence in the page', () => {
     expect(await (await tab(passOf('', { work }))).defences.open(lesson.id)).toBeNull()
   })
 
+  it('is not offered after a pass with the model solution', async () => {
+    const borrowed = passOf('model', { aid: 'solution' })
+    expect(await (await world().tab(borrowed)).defences.open(lesson.id)).toBeNull()
+    expect(
+      findDueDefence({ ...lesson, milestone: { earlier: [], model: {}, inherited: [] } }, borrowed),
+    ).toBeUndefined()
+  })
+
   it('records nothing if the code is too short', async () => {
     const { start, progress } = await world(0).tab(passOf('mine'))
     expect((await start())().total).toBe(0)
@@ -226,7 +234,7 @@ describe('[DF17] the daily review', () => {
       expect(today).toMatchObject([{ kind: 'own' }])
       lessons.push(today[0]!.lessonId)
       await answerAll(await start(defences.openDaily(today[0]!)), SKIP)
-      expect(await plan()).toEqual({ today: [], more: [], done: 1, next: null })
+      expect(await plan()).toEqual({ today: [], more: [], postponed: 0, done: 1, next: null })
       expect(await daily.summarise(async () => true)).toMatchObject({ reviewed: 1, missed: today, ahead: [] })
     }
     expect(lessons.map((id) => id === lessons[0])).toEqual([true, false, true])

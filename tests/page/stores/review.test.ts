@@ -31,7 +31,7 @@ describe('[RV5] the daily review', () => {
   it('has pull requests only from lessons that are passed', async () => {
     const { app, plan, pass } = open()
     await app.progress.getState().merge([result('x')])
-    expect(await plan()).toEqual({ today: [], more: [], done: 0, next: null })
+    expect(await plan()).toEqual({ today: [], more: [], postponed: 0, done: 0, next: null })
     await pass()
     expect((await plan()).today).toHaveLength(3)
   })
@@ -49,17 +49,27 @@ describe('[RV5] the daily review', () => {
     await pass()
     for (const name of ['q', 'r']) await daily.record(question(name), 'missed')
     time.day = 1
-    expect((await doToday('good')).map(({ kind }) => kind)).toEqual(['pull', 'question', 'question', 'pull'])
+    expect((await doToday('good')).map(({ kind }) => kind)).toEqual(['question', 'question', 'pull', 'pull'])
     expect(await plan()).toMatchObject({ today: [], done: 4, more: { length: 5 } })
   })
 
-  it('repeats a mistake the next day, after one new pull request', async () => {
-    const { time, pass, doToday } = open()
+  it('[RV14] has every item that it promised for the day, before any new one', async () => {
+    const { daily, time, pass, doToday } = open()
     await pass()
     const first = await doToday('again')
+    expect((await daily.summarise(async () => true)).ahead).toMatchObject([{ count: 3 }])
     time.day = 1
-    const second = await doToday('again')
-    expect(second.map(({ name }) => first.some((one) => one.name === name))).toEqual([false, true, true])
+    expect(new Set(await doToday('good'))).toEqual(new Set(first))
+  })
+
+  it('[RV14] counts what is due and does not fit into the day, and offers it next', async () => {
+    const { daily, time, plan, pass, doToday } = open()
+    await pass()
+    for (const name of 'abcd') await daily.record({ lessonId: lesson.id, kind: 'pull', name }, 'again')
+    time.day = 1
+    await doToday('good')
+    const { today, postponed, more } = await plan()
+    expect([today, postponed, more[0]!.name]).toEqual([[], 1, 'd'])
   })
 
   it('leaves ever longer pauses after right answers', async () => {

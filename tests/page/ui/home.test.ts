@@ -42,13 +42,14 @@ it('[D29] the current step is the lesson’s own', () => {
 
 it('[D29] the reviews are those of today, and never the backlog', () => {
   const pull = { lessonId: 'a', kind: 'pull', name: 'x' } as const
-  const none = { today: [], more: [], done: 0, next: null }
+  const none = { today: [], more: [], postponed: 0, done: 0, next: null }
   expect(reviewsText({ ...none, today: [pull, { ...pull, kind: 'question' }], more: [pull] })).toEqual({
     figure: '2 items for today',
     detail: 'About 4 minutes.',
     isDue: true,
   })
   expect(reviewsText({ ...none, done: 3, more: [pull] })).toMatchObject({ figure: 'Done for today', isDue: false })
+  expect(reviewsText({ ...none, done: 3, more: [pull], postponed: 1 }).detail).toMatch(/^1 more item is due/)
   expect(reviewsText({ ...none, next: at(5, 0) }).detail).toMatch(/Friday,? 5 March/)
 })
 

@@ -48,17 +48,18 @@ export function createDefences({ progress, loadLesson }: Learner, ports: Ports):
     // In a school, this waits for the learner's work too.
     const lesson = await loadLesson(lessonId)
     const passed = progress.getState().byLesson[lessonId]
-    if (!hasOwnPython(passed)) return null
-    const { work, practised = [] } = passed!
     const kept = new KeptDefence(ports.sittings, { name, topic, tab: ports.newId() })
-    const first = kept.takeOver() ?? { ...NOT_BEGUN, edits: work!.edits, seed: ports.newId(), practised }
+    const begun = kept.takeOver()
+    if (begun === undefined && !hasOwnPython(passed)) return null
+    const { work, practised = [] } = passed ?? {}
+    const first = begun ?? { ...NOT_BEGUN, edits: work!.edits, seed: ports.newId(), practised }
     const lab = await ports.openLab(lesson, applyEdits(lesson.start, first.edits))
     const onPractised = (id: string) => void notePractised(progress, lessonId, [id])
     const { computeFilesDigest } = await ports.links()
     return {
       lab,
       store: createDefence({ lab, count, first, kept, now: ports.now, onPractised, onEnd }),
-      isOutdated: work!.version !== computeFilesDigest({ ...lesson.start, ...lesson.checks }),
+      isOutdated: work?.version !== computeFilesDigest({ ...lesson.start, ...lesson.checks }),
     }
   }
   return {

@@ -7,7 +7,7 @@ import type { Scheduled } from './schedule.ts'
 /** [DF17] One item for each lesson whose passing code is the learner's own, unless that has proved too short. */
 export function listOwnItems(results: readonly LessonProgress[]): Scheduled[] {
   return results.flatMap((result) => {
-    if (!hasOwnPython(result) || result.aid === 'solution') return []
+    if (!hasOwnPython(result)) return []
     const name = crc32(new TextEncoder().encode(JSON.stringify(result.work!.edits))).toString(16)
     const history = groupReviewAttempts(result).filter(({ kind }) => kind === 'own')
     if (history.some((one) => one.name === name && one.attempts.some(({ grade }) => grade === 'missed'))) return []

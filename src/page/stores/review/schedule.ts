@@ -27,6 +27,8 @@ export interface Plan {
   today: Item[]
   /** What is due or new beyond that. */
   more: Item[]
+  /** How many of those are due. They come first. */
+  postponed: number
   /** How many items the learner has reviewed today. */
   done: number
   /** When the next of the others is due, in ms since 1970; null if there are none. */
@@ -65,8 +67,8 @@ export function dueOf(attempts: readonly Attempt[]): number {
 }
 
 /**
- * [RV5] What is due comes first, but each day begins with a new pull request, so that repeats cannot crowd them out.
- * [DF17] It ends with a challenge on the code that has had none for longest.
+ * [RV14] What is due comes first, because its day was promised. New pull requests fill the time that is left.
+ * [DF17] If there is time, it ends with a challenge on the code that has had none for longest.
  */
 export function planDailyReview(all: readonly Scheduled[], now: number): Plan {
   const isToday = ({ at, grade }: Attempt): boolean => grade !== 'missed' && dayOf(at) === dayOf(now)
@@ -81,20 +83,22 @@ export function planDailyReview(all: readonly Scheduled[], now: number): Plan {
   // Mixes the lessons, in the same way on every device.
   const rank = ({ lessonId, name }: Item): number => crc32(new TextEncoder().encode(`${lessonId} ${name}`))
   const fresh = items.filter(({ attempts }) => attempts.length === 0).sort((a, b) => rank(a) - rank(b))
-  const first = done.some((item) => !isOwn(item) && isToday(item.attempts[0]!)) ? 0 : 1
   const lastOf = ({ attempts }: Scheduled): number => attempts.at(-1)?.at ?? 0
   const own = done.some(isOwn) ? [] : all.filter(isOwn).sort((a, b) => lastOf(a) - lastOf(b) || rank(a) - rank(b))
 
-  const plan: Plan = { today: [], more: [], done: done.length, next: known.find((one) => !isDue(one))?.day ?? null }
+  const plan: Plan = {
+    today: [],
+    more: [],
+    postponed: 0,
+    done: done.length,
+    next: known.find((one) => !isDue(one))?.day ?? null,
+  }
   let left = DAILY_MINUTES - done.reduce((sum, { kind }) => sum + MINUTES[kind], 0)
-  for (const { lessonId, kind, name } of [
-    ...own.slice(0, 1),
-    ...fresh.slice(0, first),
-    ...due,
-    ...fresh.slice(first),
-  ]) {
+  for (const item of [...due, ...own.slice(0, 1), ...fresh]) {
+    const { lessonId, kind, name } = item
     const fits = MINUTES[kind] <= left
     if (fits) left -= MINUTES[kind]
+    else if (due.includes(item)) plan.postponed++
     plan[fits ? 'today' : 'more'].push({ lessonId, kind, name })
   }
   plan.today.sort((a, b) => Number(isOwn(a)) - Number(isOwn(b)))
@@ -104,3 +108,7 @@ export function planDailyReview(all: readonly Scheduled[], now: number): Plan {
 /** Formats a day as "Thursday 7 January". */
 export const formatDay = (day: number): string =>
   new Date(day).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' })
+
+/** [RV14] Names the items that are due, but did not fit into today. */
+export const postponedText = (count: number): string =>
+  `${count === 1 ? '1 more item is due, and comes' : `${count} more items are due, and come`} first tomorrow.`

@@ -35,7 +35,7 @@ interface App extends Course {
 }
 
 const [SECOND, MINUTE] = [1000, 60_000]
-const NO_REVIEW: Plan = { today: [], more: [], done: 0, next: null }
+const NO_REVIEW: Plan = { today: [], more: [], postponed: 0, done: 0, next: null }
 
 /** [U114] Whatever the learner has left unfinished, or is due to do. */
 export function createUnfinished(app: () => App, ports: StorePorts): UnfinishedStore {

@@ -2,8 +2,8 @@ import type { Lesson } from '../../stores/contract.ts'
 import type { LessonProgress } from '../../stores/index.ts'
 import type { NextDestination } from './next-lesson.ts'
 
-/** [DF18] A milestone ends with a defence. Returns that, until the learner has finished one. */
+/** [DF18] A milestone ends with a defence, unless it was passed with the solution. Returns that, until the learner has finished one. */
 export const findDueDefence = ({ id, milestone }: Lesson, progress?: LessonProgress): NextDestination | undefined =>
-  milestone && progress?.finished && !progress.defences
+  milestone && progress?.finished && progress.aid !== 'solution' && !progress.defences
     ? { path: `/defend/${id}`, title: 'Defend your code', note: 'Next, 15 min', button: 'Defend' }
     : undefined

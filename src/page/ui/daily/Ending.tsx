@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import { Link } from 'wouter'
 import { plural } from '../../../lib/plural.ts'
-import { DAILY_MINUTES, formatDay } from '../../stores/review/schedule.ts'
+import { DAILY_MINUTES, formatDay, postponedText } from '../../stores/review/schedule.ts'
 import type { DaySummary } from '../../stores/review/summary.ts'
 import { Button } from '../design/Button.tsx'
 import { LessonLink } from '../review/LessonLink.tsx'
@@ -11,16 +11,24 @@ interface Props {
   summary: DaySummary
   /** How many items are due or new, but do not fit into today. */
   more: number
+  /** How many of those are due. */
+  postponed: number
   hasPulls: boolean
   onMore(): void
 }
 
 /** [RV13] Today's result, and a look ahead. */
-export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, onMore }: Props) {
+export function Ending({ summary: { reviewed, missed, ahead }, more, postponed, hasPulls, onMore }: Props) {
   const hasFuture = more > 0 || ahead.length > 0
   return (
     <section className={styles.box} aria-labelledby="done">
-      <h2 id="done">{reviewed > 0 ? 'That is all for today' : `Nothing to review ${hasFuture ? 'today' : 'yet'}`}</h2>
+      <h2 id="done">
+        {postponed > 0
+          ? 'Today’s ten minutes are done'
+          : reviewed > 0
+            ? 'That is all for today'
+            : `Nothing to review ${hasFuture ? 'today' : 'yet'}`}
+      </h2>
       {reviewed > 0 && (
         <p className={styles.text}>
           You have reviewed {plural(reviewed, 'item')}.{' '}
@@ -51,7 +59,7 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
       )}
       {hasFuture && (
         <ul className={styles.list} aria-labelledby="ahead">
-          {more > 0 && <li>There is more tomorrow, if you want it.</li>}
+          {more > 0 && <li>{postponed > 0 ? postponedText(postponed) : 'There is more tomorrow, if you want it.'}</li>}
           {ahead.map(({ day, count, lessonIds }, place) => (
             <li key={day}>
               {place === 0 && more === 0 ? 'The next review is due on' : 'On'} {formatDay(day)}: {plural(count, 'item')}{' '}

@@ -6,8 +6,10 @@ import type { DailyReview } from '../../stores/review/daily-review.ts'
 import type { Grade, Item } from '../../stores/review/history.ts'
 import { MINUTES, type Plan } from '../../stores/review/schedule.ts'
 import type { DaySummary } from '../../stores/review/summary.ts'
+import { toLocalDay } from '../../stores/study-days.ts'
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
+import { useUnfinished, useWatchUnfinished } from '../course/use-unfinished.ts'
 import { Button } from '../design/Button.tsx'
 import { useIsAsked } from '../home/use-is-asked.ts'
 import { Ending } from './Ending.tsx'
@@ -24,14 +26,16 @@ export default function ReviewPage() {
   useTitle('Daily review')
   const { dailyReview } = useAppStores()
   const isAsked = useIsAsked()
+  useWatchUnfinished()
   const isLoaded = useProgress((progress) => progress.loaded)
   const problem = useProgress((progress) => progress.problem)
   /** A new round plans again. */
   const [round, setRound] = useState({ number: 0, isExtra: false })
   const load = useCallback(async () => {
     const daily = await dailyReview!()
+    const day = toLocalDay(Date.now())
     const [plan, summary] = await Promise.all([daily.plan(isAsked), daily.summarise(isAsked)])
-    return { daily, plan, summary }
+    return { daily, day, plan, summary }
   }, [dailyReview, isAsked])
   const again = (isExtra: boolean) => setRound({ number: round.number + 1, isExtra })
   return (
@@ -41,9 +45,10 @@ export default function ReviewPage() {
         <h1>Daily review</h1>
         {isLoaded && (
           <Loaded key={round.number} load={load}>
-            {({ daily, plan, summary }) => (
+            {({ daily, day, plan, summary }) => (
               <Session
                 daily={daily}
+                day={day}
                 plan={plan}
                 summary={summary}
                 items={round.isExtra ? plan.more.slice(0, 1) : plan.today}
@@ -63,6 +68,8 @@ export default function ReviewPage() {
 
 interface SessionProps {
   daily: DailyReview
+  /** The local date for which it is planned. */
+  day: string
   plan: Plan
   summary: DaySummary
   items: Item[]
@@ -70,7 +77,7 @@ interface SessionProps {
   again(isExtra: boolean): void
 }
 
-function Session({ daily, plan, summary, items, isFirst, again }: SessionProps) {
+function Session({ daily, day, plan, summary, items, isFirst, again }: SessionProps) {
   const [at, setAt] = useState(0)
   const [isAnswered, setAnswered] = useState(false)
   const top = useRef<HTMLDivElement>(null)
@@ -81,10 +88,21 @@ function Session({ daily, plan, summary, items, isFirst, again }: SessionProps) 
   }, [at, isFirst])
 
   const item = items[at]
+  // [RV15] Midnight interrupts no item, but yesterday's ending gives way to the new day's review.
+  const isOld = useUnfinished(({ today }) => item === undefined && today > day)
+  useEffect(() => {
+    if (isOld) again(false)
+  })
   if (item === undefined)
     return (
       <div ref={top} tabIndex={-1} className={styles.top}>
-        <Ending summary={summary} more={plan.more.length} hasPulls={daily.hasPulls} onMore={() => again(true)} />
+        <Ending
+          summary={summary}
+          more={plan.more.length}
+          postponed={plan.postponed}
+          hasPulls={daily.hasPulls}
+          onMore={() => again(true)}
+        />
       </div>
     )
   const onGrade = (grade: Grade) => {

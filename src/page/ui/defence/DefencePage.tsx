@@ -62,11 +62,16 @@ function OfLesson({ id }: { id: string }) {
 }
 
 function NoCode({ id }: { id: string }) {
-  const hasWork = useProgress(({ byLesson }) => byLesson[id]?.work !== undefined)
+  const { aid, work } = useProgress(({ byLesson }) => byLesson[id]) ?? {}
   return (
     <div className={styles.narrow}>
       <p className={review.text}>
-        {hasWork ? (
+        {aid === 'solution' ? (
+          <>
+            A defence examines code that you wrote, and you passed this lesson with the model solution. Open{' '}
+            <LessonLink id={id} />, and start over without it.
+          </>
+        ) : work ? (
           'You passed this lesson without changing any Python, so there is no code to defend.'
         ) : (
           <>

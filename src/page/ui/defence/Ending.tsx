@@ -36,7 +36,7 @@ export function Ending({ defence: { lab, store }, onAgain }: { defence: OpenDefe
           </li>
         ))}
       </ol>
-      <Caveats id={lab.lesson.id} />
+      <Caveats />
       <Onward id={lab.lesson.id}>
         <Button onPress={onAgain}>Defend it again</Button>
       </Onward>

@@ -29,7 +29,7 @@ export function Introduction({ id, total, onBegin }: { id: string; total: number
         There is no time limit, and your own files stay as they are. Every answer is final. If you leave, you go on
         where you stopped.
       </p>
-      <Caveats id={id} />
+      <Caveats />
       <Onward id={id} isQuiet>
         <Button variant="primary" onPress={onBegin}>
           Begin the defence

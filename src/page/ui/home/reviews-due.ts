@@ -1,4 +1,4 @@
-import { formatDay, MINUTES, type Plan } from '../../stores/review/schedule.ts'
+import { formatDay, MINUTES, postponedText, type Plan } from '../../stores/review/schedule.ts'
 import { countText } from '../../../views/reducers/units.ts'
 
 interface ReviewsText {
@@ -7,8 +7,8 @@ interface ReviewsText {
   isDue: boolean
 }
 
-/** It names only what fits into today, because a backlog would be a reproach. */
-export function reviewsText({ today, more, done, next }: Pick<Plan, 'today' | 'more' | 'done' | 'next'>): ReviewsText {
+/** It names a backlog only after today's ten minutes, because at first it would be a reproach. */
+export function reviewsText({ today, more, postponed, done, next }: Plan): ReviewsText {
   if (today.length > 0) {
     const minutes = today.reduce((sum, { kind }) => sum + MINUTES[kind], 0)
     return {
@@ -17,6 +17,7 @@ export function reviewsText({ today, more, done, next }: Pick<Plan, 'today' | 'm
       isDue: true,
     }
   }
+  if (postponed > 0) return { figure: 'Today’s ten minutes are done', detail: postponedText(postponed), isDue: false }
   const day = next && formatDay(next)
   const detail =
     more.length > 0
