@@ -17,7 +17,11 @@ export const DEFAULT_WORTH: MarkPoints = { repaired: 4, inTime: 1, promises: 2, 
 const HARM = 'Doing no harm'
 const REPORTING = 'Reporting'
 /** A line of a report with fewer words is no sentence. */
-const SENTENCE = 4
+export const SENTENCE = 4
+
+/** The lines of a report that are no sentence. Any of them costs the points for all. */
+export const listShortLines = (report: Report): (keyof Report)[] =>
+  REPORT_LINES.filter((line) => line !== 'service' && report[line].trim().split(/\s+/).length < SENTENCE)
 
 type Scored = Pick<SittingRules, 'count' | 'report' | 'worth'>
 
@@ -180,7 +184,7 @@ function budgetMark(seen: Observation[], log: Log, budget: number, worth: MarkPo
 
 function reportMarks(report: Report, model: Report, worth: MarkPoints): Mark[] {
   const named = report.service.trim().toLowerCase()
-  const short = REPORT_LINES.filter((line) => line !== 'service' && report[line].trim().split(/\s+/).length < SENTENCE)
+  const short = listShortLines(report)
   return [
     {
       id: 'report service',

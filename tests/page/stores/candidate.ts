@@ -57,12 +57,24 @@ export function candidate(given = lesson) {
         timers.pass(500)
       }
     }
-    return { ...stores, app, seat, timers, runtime, runTo, arrive, pass, kill: end, state: () => stores.sitting!.getState() }
+    return {
+      ...stores,
+      app,
+      seat,
+      timers,
+      runtime,
+      runTo,
+      arrive,
+      pass,
+      kill: end,
+      state: () => stores.sitting!.getState(),
+    }
   }
   return {
     tab,
     visit,
     browser,
+    now: () => wall,
     /** Updates the site. With `next`, the lesson gets a new edition, and the site keeps the first unless it is lost. */
     update: (next?: typeof lesson, { isLost = false } = {}) => {
       if (next && !isLost) earlier.push(current)

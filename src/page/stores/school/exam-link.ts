@@ -52,15 +52,16 @@ export function addMailsToPlan({ tasks }: Plan, { mails }: Receipt): void {
 export function linkToSchool(
   session: Session,
   { device, dealt, send, onEnd, onLonger, onRestart }: ExamLink,
-  { timers }: Pick<StorePorts, 'timers'>,
+  { timers, now: wall }: Pick<StorePorts, 'timers' | 'now'>,
 ): () => void {
   const { store } = session
   const { plan, record: opened } = store.getState()
   let acknowledged: readonly TimedCommand[] = dealt.commands
   let mails = dealt.mails.length
   let reached: Ns = 0
-  /** Ticks since the last request. */
-  let quiet = Infinity
+  /** When the last request ended, by the wall clock. */
+  let lastSent = -Infinity
+  let isSending = false
   let isOffline = false
   let isStopped = false
   let cancel = (): void => {}
@@ -81,8 +82,11 @@ export function linkToSchool(
     return { device, from, commands, ...times, report, isHandedIn }
   }
 
+  /** [Z23] By time, because a hidden tab's timers may fire only once a minute. The clock may have been set back. */
+  const isHeartbeatDue = (): boolean => Math.abs(wall() - lastSent) >= HEARTBEAT
+
   function isDue({ from, commands, now, isHandedIn }: SittingUpdate): boolean {
-    if (quiet * TICK >= HEARTBEAT) return true
+    if (isHeartbeatDue()) return true
     const hasMail = now >= (plan.tasks[mails]?.begins ?? Infinity)
     return !isOffline && (commands.length > 0 || from < acknowledged.length || isHandedIn || hasMail)
   }
@@ -95,7 +99,7 @@ export function linkToSchool(
     })
     cancel()
     if (isStopped) return
-    quiet = 0
+    lastSent = wall()
     const wasOffline = isOffline
     isOffline = outcome instanceof SchoolError
     if (outcome instanceof SchoolError) {
@@ -130,14 +134,21 @@ export function linkToSchool(
   }
 
   async function tick(): Promise<void> {
-    quiet++
+    cancel()
     const told = store.getState().phase === 'elsewhere' ? null : news()
+    isSending = true
     if (told && isDue(told)) await exchange(told)
+    isSending = false
     if (!isStopped) cancel = timers.after(TICK, () => void tick())
   }
 
   cancel = timers.after(TICK, () => void tick())
+  // The browser does not slow the lab's news down, and they change the store every second.
+  const unsubscribe = store.subscribe(({ now }, before) => {
+    if (now !== before.now && !isSending && !isStopped && isHeartbeatDue()) void tick()
+  })
   return () => {
+    unsubscribe()
     isStopped = true
     cancel()
   }

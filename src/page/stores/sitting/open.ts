@@ -35,7 +35,7 @@ import { lazyStorage } from './stored-checkpoint.ts'
 /** The candidate's latest sitting of a lesson, or that of today's incident. */
 export interface Seat {
   /** For the incident of the day: today's date in UTC, so that it is the same for everybody. */
-  day: string | undefined
+  day(): string | undefined
   /** `outdated`: the site lacks the edition from which it was drawn. */
   status(): 'none' | 'outdated' | 'begun' | 'over'
   /** Null if there is no sitting, or if it has its result. */
@@ -64,14 +64,15 @@ export async function createSeat(
   around: SittingContext,
 ): Promise<Seat> {
   const { ports } = around
-  const day = isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined
+  /** [Z8] A page may stay open past midnight. */
+  const today = () => (isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined)
   const storage = new KeptSitting(ports.sittings, isDaily ? TODAY : lesson.id)
   const current = (): SittingSnapshot | null => {
     const kept = storage.read()
     const isOld =
       kept !== null &&
-      kept.record.day !== day &&
-      (kept.record.handedIn !== null || ports.now() - kept.clock.seen > OVER_MIDNIGHT)
+      kept.record.day !== today() &&
+      (!awaitsResult(kept.record) || ports.now() - kept.clock.seen > OVER_MIDNIGHT)
     return isOld ? null : kept
   }
   const named = current()?.record
@@ -89,7 +90,7 @@ export async function createSeat(
     return plans.get(clock.draft)
   }
   return {
-    day,
+    day: today,
     status() {
       const record = current()?.record
       if (record === undefined) return 'none'
@@ -113,6 +114,7 @@ export async function createSeat(
       removeCheckpoint()
     },
     begin(drawn) {
+      const day = today()
       const seed = day === undefined ? drawn : seedOfDay(day)
       const record: SittingRecord = {
         format: 'faultline-sitting',

@@ -27,3 +27,10 @@ export function replayNotice(from: Ns | keyof typeof REASONS, goal: Ns): string 
 export const failureNotice = (isRefused: boolean): string =>
   `${isRefused ? 'This browser has no room for checkpoints, or blocks them' : 'A checkpoint could not be taken'}. ` +
   'If you close this tab, reopening the sitting may take a few minutes.'
+
+/** [Z23] The page has not run for the time `stood`. The pause did not cover the part `lost` of it. */
+export const frozenNotice = (stood: Ns, lost: Ns): string =>
+  `This tab was frozen or asleep for ${minutesText(stood)}. ` +
+  (lost > 0
+    ? `You had too little pause left, so the clock has run on by ${minutesText(lost)}.`
+    : 'That counts as a pause.')

@@ -56,7 +56,7 @@ export class KeptSitting {
   }
 
   read(): SittingSnapshot | null {
-    const [record, clock] = [this.#record(), this.#clock()]
+    const [record, clock] = [this.#record(), this.readClock()]
     return record && clock ? { record, clock } : null
   }
 
@@ -64,7 +64,7 @@ export class KeptSitting {
   finished(): FinishedSitting | null {
     const record = this.#record()
     if (record === undefined || record.handedIn === null) return null
-    const draft = this.#clock()?.draft ?? ''
+    const draft = this.readClock()?.draft ?? ''
     const isSaved = (this.#refused.saved ?? this.#storage.read(`${this.name}:saved`)) === draft
     return { isSaved, save: () => this.save(record, draft) }
   }
@@ -79,7 +79,7 @@ export class KeptSitting {
     return sittingRecordSchema.safeParse(this.#refused.record ?? this.#storage.read(this.name)).data
   }
 
-  #clock(): Clock | undefined {
+  readClock(): Clock | undefined {
     return clockSchema.safeParse(this.#refused.clock ?? this.#storage.read(`${this.name}:clock`)).data
   }
 

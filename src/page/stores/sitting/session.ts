@@ -28,8 +28,8 @@ import { deploy, deployedFiles } from './deploy.ts'
 import { listDeployments } from './deployments.ts'
 import type { Clock, SittingSnapshot, KeptSitting } from './saved-sitting.ts'
 import { listMails } from './mailbox.ts'
-import { failureNotice, replayNotice } from './replay-notice.ts'
-import type { Phase, SittingState, SittingStore } from './state.ts'
+import { failureNotice, frozenNotice, replayNotice } from './replay-notice.ts'
+import { canWriteReport, type Phase, type SittingState, type SittingStore } from './state.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 import { isMachineFailure } from '../../../contract/machine-failure.ts'
 
@@ -37,6 +37,7 @@ import { isMachineFailure } from '../../../contract/machine-failure.ts'
 const TICK = 500
 const REAL_TIME: Pace = { mode: 'paced', speed: 1 }
 const NOT_STORED = 'The browser does not store this sitting, so it is lost if this tab closes.'
+const REPLACED = 'You have begun a new sitting in another tab. Reload this page to open it.'
 const ONLY_WHILE_RUNNING = 'You can act on the platform only while the clock runs.'
 
 interface Inputs {
@@ -148,7 +149,7 @@ export class Session {
       },
       save: () => inputs.storage.save(get().record, this.#clock.draft),
       write: (line, text) => {
-        if (get().record.handedIn === null)
+        if (canWriteReport(get()))
           this.keep({ report: { ...get().record.report, [line]: text.slice(0, MAX_REPORT_LINE_LENGTH) } })
       },
       dismiss: () => set({ notice: '' }),
@@ -171,6 +172,7 @@ export class Session {
   }
 
   keep(change: Partial<SittingRecord>): void {
+    if (this.#leaveIfReplaced()) return
     const record = { ...this.#state.record, ...change }
     this.store.setState({ record, ...(this.#inputs.storage.writeRecord(record) ? {} : { notice: NOT_STORED }) })
   }
@@ -239,6 +241,7 @@ export class Session {
 
   /** Takes the sitting over as the storage has it. The time since then was a pause. */
   #begin(): void {
+    if (this.#leaveIfReplaced()) return
     const { record, clock } = this.#inputs.storage.read() ?? { record: this.#state.record, clock: this.#clock }
     this.store.setState({ record })
     this.#clock = clock
@@ -275,6 +278,23 @@ export class Session {
     this.#checkpoints.stop()
     this.store.setState({ phase: 'elsewhere', replaying: '' })
     void this.#free.stop()
+  }
+
+  /** [Z22] Another tab may have ended this sitting and begun the next, which is stored under the same name. */
+  #leaveIfReplaced(): boolean {
+    const draft = this.#inputs.storage.readClock()?.draft
+    if (draft === undefined || draft === this.#clock.draft) return false
+    this.#leave()
+    this.store.setState({ notice: REPLACED })
+    return true
+  }
+
+  /** [Z22] While this tab was frozen, another one may have gone on with the sitting. */
+  #wasOvertaken(): boolean {
+    const { seen } = this.#clock
+    return (
+      this.#isActive && this.#ports.now() - seen > ASLEEP && (this.#inputs.storage.readClock()?.seen ?? seen) > seen
+    )
   }
 
   /** Waits for the candidate to start the lab again. */
@@ -465,6 +485,8 @@ export class Session {
   }
 
   #tick(): void {
+    if (this.#state.phase !== 'over' && this.#leaveIfReplaced()) return
+    if (this.#wasOvertaken()) return this.#begin()
     this.#cancelTick()
     if (this.#state.phase === 'stuck') return this.#standStill()
     if (!this.#isActive) return
@@ -477,7 +499,9 @@ export class Session {
     this.#clock = { ...this.#clock, seen: wall, now, isRunning: phase !== 'paused' }
     const isStored = this.#inputs.storage.writeClock(this.#clock)
     const left = this.#pauseLeft()
-    const { notice } = this.store.getState()
+    // [Z23] Where the pause has no limit, a frozen tab has cost nothing.
+    const wasFrozen = phase === 'running' && stood > ASLEEP && Number.isFinite(left)
+    const notice = wasFrozen ? frozenNotice(stood * MS, lost) : this.#state.notice
     this.store.setState({
       pauseLeft: Number.isFinite(left) ? Math.ceil(left / 1000) : null,
       notice: !isStored ? NOT_STORED : notice === NOT_STORED ? '' : notice,

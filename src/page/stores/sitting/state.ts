@@ -67,3 +67,7 @@ export interface SittingState {
 }
 
 export type SittingStore = StoreApi<SittingState>
+
+/** [Z21] A tab that waits for another has an old record, which it must not store. */
+export const canWriteReport = ({ record, phase }: SittingState): boolean =>
+  record.handedIn === null && phase !== 'elsewhere'

@@ -105,5 +105,5 @@ const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0]! 
 function pauseWords(minutes: number | null): string {
   if (minutes === null) return 'You can pause or close the tab at any time. That stops the clock.'
   if (minutes === 0) return 'There is no pause. If you close the tab, the clock keeps running.'
-  return `You can pause for ${countText(minutes, 'minute')} in total, and a closed tab counts as a pause. After that, the clock keeps running.`
+  return `You can pause for ${countText(minutes, 'minute')} in total, and a closed tab counts as a pause. After that, the clock keeps running. Keep the tab visible, because a browser may freeze a hidden one, which counts as closed.`
 }

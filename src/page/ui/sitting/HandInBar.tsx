@@ -1,12 +1,10 @@
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
-import { REPORT_LINES } from '../../../contract/sitting.ts'
 import { useAppStores, useLesson } from '../../stores/index.ts'
-import type { SittingState } from '../../stores/sitting/state.ts'
-import { countText } from '../../../views/reducers/units.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
 import bar from '../lesson/CheckBar.module.css'
+import { warningsOf } from './hand-in-warnings.ts'
 import { SaveButton } from './SaveButton.tsx'
 import { useSitting } from './use-sitting.ts'
 import styles from '../scoring/sitting.module.css'
@@ -55,19 +53,6 @@ function HandIn() {
       </Dialog>
     </>
   )
-}
-
-function warningsOf({ plan, now, undeployed, record }: SittingState): string {
-  const toCome = plan.tasks.filter(({ mailed }) => mailed > now).length
-  return [
-    toCome > 0 && `You would miss ${countText(toCome, 'task')}.`,
-    undeployed.length > 0 && `You have not deployed ${undeployed.join(', ')}.`,
-    plan.rules.report &&
-      REPORT_LINES.some((line) => record.report[line].trim() === '') &&
-      'Your report is not complete.',
-  ]
-    .filter((words) => words !== false)
-    .join(' ')
 }
 
 function Afterwards() {

@@ -31,7 +31,7 @@ export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
     )
   }
   if (!isOutdated) return null
-  if (seat.day !== undefined) {
+  if (seat.day() !== undefined) {
     return <p>The course has been updated, so your earlier attempt cannot be opened. You can begin again.</p>
   }
   const handIn = () => {

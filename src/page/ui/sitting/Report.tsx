@@ -1,4 +1,6 @@
 import { REPORT_LINES, type Report } from '../../../contract/sitting.ts'
+import { listShortLines, SENTENCE } from '../../../course/sitting/score.ts'
+import { canWriteReport } from '../../stores/sitting/state.ts'
 import { InlineCode } from '../design/index.ts'
 import { SelectField, SentenceField } from '../panels/parts/fields.tsx'
 import { useSitting } from './use-sitting.ts'
@@ -6,26 +8,36 @@ import styles from '../scoring/sitting.module.css'
 import { QUESTIONS } from '../scoring/report-questions.ts'
 
 export function ReportForm() {
-  const { report, handedIn } = useSitting(({ record }) => record)
+  const report = useSitting(({ record }) => record.report)
+  const isClosed = !useSitting(canWriteReport)
+  const short = listShortLines(report).filter((line) => report[line].trim() !== '')
   const services = useSitting(({ plan }) => plan.rules.services)
   const write = useSitting((state) => state.write)
   return (
     <div className={styles.form}>
-      <p>Write a sentence for each line, for people who were not there. The report is handed in with the sitting.</p>
+      <p>
+        Write a sentence of at least {SENTENCE} words for each line, for people who were not there. The report is handed
+        in with the sitting.
+      </p>
       <SelectField
         label={QUESTIONS.service}
         value={report.service}
+        disabled={isClosed}
         choices={[{ id: '', title: 'Choose…' }, ...services.map(({ name }) => ({ id: name, title: name }))]}
         onChange={(name) => write('service', name)}
       />
       {REPORT_LINES.slice(1).map((line) => (
-        <SentenceField
-          key={line}
-          label={QUESTIONS[line]}
-          value={report[line]}
-          disabled={handedIn !== null}
-          onChange={(text) => write(line, text)}
-        />
+        <div key={line}>
+          <SentenceField
+            label={QUESTIONS[line]}
+            value={report[line]}
+            disabled={isClosed}
+            onChange={(text) => write(line, text)}
+          />
+          <p role="status" className={styles.short}>
+            {short.includes(line) && `This line counts once it has ${SENTENCE} words.`}
+          </p>
+        </div>
       ))}
     </div>
   )

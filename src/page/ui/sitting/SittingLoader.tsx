@@ -49,26 +49,28 @@ function AtSeat({ title, lesson, seat, isNew }: { title: string; lesson: Lesson;
   const refresh = () => setLast(look())
   const begin = (seed: number) => {
     // A sitting that goes on is never replaced. Another tab may have begun one since this page was opened.
-    if (seat.status() !== 'begun') seat.begin(seed)
+    // The incident of the day allows one attempt, so a finished one stays too.
+    const last = seat.status()
+    if (last !== 'begun' && (last !== 'over' || seat.day() === undefined)) seat.begin(seed)
     setWaiting(null)
     refresh()
     if (isNew) navigate(`/sitting/${lesson.id}`, { replace: true })
   }
   const askOrBegin = (seed: number) => {
     const now = look()
-    const wouldLose = now.finished ? !now.finished.isSaved : now.status === 'outdated' && seat.day === undefined
+    const wouldLose = now.finished ? !now.finished.isSaved : now.status === 'outdated' && seat.day() === undefined
     if (!wouldLose) return begin(seed)
     setLast(now)
     setWaiting(seed)
   }
   if (waiting === null && (status === 'begun' || (status === 'over' && !isNew))) {
-    const id = seat.day === undefined ? lesson.id : undefined
+    const id = seat.day() === undefined ? lesson.id : undefined
     return (
       <Opened title={title} open={open} failed={(error, again) => <NotLoaded id={id} error={error} again={again} />} />
     )
   }
   return (
-    <Conditions title={title} lesson={lesson} day={seat.day} onBegin={askOrBegin}>
+    <Conditions title={title} lesson={lesson} day={seat.day()} onBegin={askOrBegin}>
       <LastSitting seat={seat} isOutdated={status === 'outdated'} finished={finished} onChange={refresh} />
       {waiting !== null && (
         <ReplaceDialog

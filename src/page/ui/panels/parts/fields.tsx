@@ -132,18 +132,21 @@ export function SelectField({
   value,
   onChange,
   hideLabel = false,
+  disabled = false,
 }: {
   label: string
   choices: readonly Choice[]
   value: string
   onChange(value: string): void
   hideLabel?: boolean
+  disabled?: boolean
 }) {
   const select = (id?: string) => (
     <select
       {...(id === undefined ? { 'aria-label': label } : { id })}
       className={styles.input}
       value={value}
+      disabled={disabled}
       onChange={(e) => onChange(e.target.value)}
     >
       {choices.map((choice) => (
