@@ -77,6 +77,8 @@ export const runLinkSchema = z.object({
   moment: z.optional(momentSchema),
   /** What "Find what breaks" has found in this run: what went wrong, and what was done to the lab. */
   failure: z.optional(z.object({ title: failureText, story: failureText })),
+  /** The sender's secrets were replaced, so the log cannot be the same, and the moment has no hash of it. */
+  hasStandIns: z.optional(z.boolean()),
   /** Only in a link from the playground. Without a moment, such a link holds no run. */
   project: z.optional(projectSchema),
 })

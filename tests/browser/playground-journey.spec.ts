@@ -69,7 +69,7 @@ test('[PG3] [PG4] a newcomer builds a system, breaks it and shares it; a second 
   await test.step('break it', () => breakIt(page))
   await shot(page, 'broken')
   await button(page, 'Share').click()
-  await expect(page.getByRole('checkbox', { name: /^Replay my requests and faults/ })).toBeChecked()
+  await expect(page.getByRole('checkbox', { name: /^Replay my requests, faults/ })).toBeChecked()
   const field = page.getByRole('textbox', { name: 'Link', exact: true })
   await expect(field).not.toHaveValue('', SLOW)
   const link = await field.inputValue()

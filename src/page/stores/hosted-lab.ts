@@ -100,6 +100,7 @@ export async function openHosted(
     folder: null,
     terminal: lazyTerminal(run.store, workspace, settings, ports, lesson),
     project: () => ports.projectOf(lesson, { ...files() }),
+    published: null,
     share: () =>
       Promise.reject(
         Object.assign(new Error('A run on a host cannot be shared as a link.'), {

@@ -9,6 +9,7 @@ import type { Autosave } from './persist/autosave.ts'
 import type { OpenProject } from './playground/types.ts'
 import type { ReplayStatus } from './replay.ts'
 import type { RunStore } from './run/state.ts'
+import type { ShareOptions } from './share-options.ts'
 import type { SittingStore } from './sitting/state.ts'
 import type { TerminalStore } from './terminal/terminal.ts'
 import type { TrialRunner } from './trial-run.ts'
@@ -53,7 +54,9 @@ export interface LessonStores {
   /** Takes the place of downloading the project. */
   download?(): void
   /** Returns the path of a link to the moment in view. Rejects with an error that has a `help`. */
-  share(): Promise<string>
+  share(options?: ShareOptions): Promise<string>
+  /** The lesson that the files come from, if that is not `lesson`; null if they are all the user's own. */
+  published?: Lesson | null
   /** Ends the run and saves unsaved edits. */
   dispose(): Promise<void>
 }
@@ -95,6 +98,10 @@ export interface SharedRunView {
   /** Makes the shared files the learner's own work. Returns '' or, in words for the learner, why that is impossible. */
   takeOver(): Promise<string>
 }
+
+/** [PG22] What the course has published of the open files. Nothing in it is a secret. */
+export const publishedOf = ({ lesson, published = lesson }: Pick<LessonStores, 'lesson' | 'published'>): unknown =>
+  published
 
 /** Whether the files are a project of the learner's own, in a folder or in the playground, and not a lesson's. */
 export const isOwnProject = ({ folder, playground }: Pick<LessonStores, 'folder' | 'playground'>): boolean =>

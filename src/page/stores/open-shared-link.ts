@@ -19,7 +19,7 @@ import type { StorePorts } from './ports.ts'
 import { watchReplay } from './replay.ts'
 import { createRun } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
-import { buildRunLink } from './share-link.ts'
+import { buildRunLink, writeSharePath } from './share-link.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUi } from './ui.ts'
 import { createWorkspace } from './workspace.ts'
@@ -29,6 +29,8 @@ interface Opening {
   onReplaced?(own: Draft): void
   /** The lab does not start until the reader starts it. */
   waits?: boolean
+  /** For somebody's project: the lesson that it was copied from, or null. */
+  published?: Lesson | null
 }
 
 /** Opens a lesson from a link: shows its files and replays its run up to the shared moment. */
@@ -37,7 +39,7 @@ export async function openShared(
   link: RunLink,
   settings: SettingsStore,
   ports: StorePorts,
-  { onReplaced, waits = false }: Opening = {},
+  { onReplaced, waits = false, published = lesson }: Opening = {},
 ): Promise<LessonStores> {
   const links = await ports.links()
   const began = applyEdits(lesson.start, link.edits)
@@ -125,12 +127,17 @@ export async function openShared(
     },
     folder: null,
     project: () => ports.projectOf(lesson, { ...files() }),
-    async share() {
+    published,
+    async share(options) {
       const shared = await buildRunLink(lesson, run.store.getState(), ui.getState(), ports)
       const { failure, moment } = link
-      const again = { ...shared, ...(failure && shared.moment?.hash === moment?.hash && { failure }) }
-      return links.writeLink(
+      const isThere = link.hasStandIns ? shared.moment?.seq === moment?.seq : shared.moment?.hash === moment?.hash
+      const again = { ...shared, ...(failure && isThere && { failure }) }
+      return writeSharePath(
         link.project ? projectLink({ ...link.project, files: all() }, again, ui.getState(), links) : again,
+        { published, events: run.store.getState().events },
+        ports,
+        options,
       )
     },
     async dispose() {
@@ -156,7 +163,10 @@ export async function openSharedFolder(
     readme === '' ? [] : ports.renderReadme(readme),
     loadProjectOrigin({ lesson: link.project?.lesson, files }, loadLesson, ports),
   ])
-  return openShared({ ...lessonOfLink(link, files, prose), ...origin.kept }, link, settings, origin.ports, how)
+  return openShared({ ...lessonOfLink(link, files, prose), ...origin.kept }, link, settings, origin.ports, {
+    ...how,
+    published: origin.published,
+  })
 }
 
 const filesShown = (began: ProjectFiles, link: RunLink): ProjectFiles =>

@@ -49,7 +49,7 @@ export function watchReplay(
     }
     const event = moment === undefined ? undefined : state.events[moment.seq]
     if (told) return
-    if (moment !== undefined && links.sandbox !== link.sandbox && !isAt(event, moment)) {
+    if (moment !== undefined && (links.sandbox !== link.sandbox || link.hasStandIns) && !isAt(event, moment)) {
       if (!isOver(state, link) && (state.events.at(-1)?.t ?? 0) <= moment.t + NEAR) return
       const found = nearest(state.events, moment)
       if (found !== undefined) {

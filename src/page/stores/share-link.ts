@@ -1,8 +1,10 @@
 import { listSetUpCommands } from '../../contract/set-up-commands.ts'
+import { countAt } from '../../views/reducers/binary-search.ts'
 import { DEFAULT_EPOCH, type LabEvent, type Lesson, type LinkMoment, type RunLink } from './contract.ts'
 import { computeFileEdits } from './files.ts'
 import { extractCommands } from './run/past-run.ts'
 import type { RunLinks, StorePorts } from './ports.ts'
+import type { ShareOptions } from './share-options.ts'
 import { findMomentInView, type ViewSelection, type RunRecording } from './shared-moment.ts'
 
 /** Returns the path of a link that replays this run and shows the moment in view. */
@@ -11,11 +13,26 @@ export async function buildSharePath(
   run: RunRecording,
   ui: ViewSelection,
   ports: Pick<StorePorts, 'links'>,
+  options: ShareOptions = {},
+  published: unknown = lesson,
 ): Promise<string> {
-  const link = await buildRunLink(lesson, run, ui, ports)
-  return (await ports.links()).writeLink(link)
+  return writeSharePath(await buildRunLink(lesson, run, ui, ports), { published, events: run.events }, ports, options)
 }
 
+/** [PG22] Every link to a run or a project is written here. Nothing in `published` is a secret. */
+export async function writeSharePath(
+  link: RunLink,
+  { published, events }: { published: unknown; events: readonly LabEvent[] },
+  ports: Pick<StorePorts, 'links'>,
+  { withSecrets = false, onSecrets }: ShareOptions = {},
+): Promise<string> {
+  const [links, { linkWithoutSecrets }] = await Promise.all([ports.links(), import('./secrets/link.ts')])
+  const safe = linkWithoutSecrets(link, published, events)
+  onSecrets?.(safe.secrets)
+  return links.writeLink(withSecrets ? link : safe.link)
+}
+
+/** [PG23] The link has nothing of what was done after the moment in view. */
 export async function buildRunLink(
   lesson: Lesson,
   run: RunRecording,
@@ -29,8 +46,13 @@ export async function buildRunLink(
     found && events[found.event.seq] === found.event && (clock.now <= found.until || ui.selectedSeq === found.event.seq)
   const at = isFailing && ui.cursor === null ? found.event : findMomentInView(events, ui)
   if (began === null || at === null || ui.source.kind !== 'run') throw new Error('There is no run to link to yet.')
+  // A failure needs all that the search did, some of which may come after the event that shows it.
+  const hasFailure = isFailing && at.seq >= found.event.seq
+  const end = ui.cursor === null ? events.length : Math.max(at.seq + 1, hasFailure ? countAt(events, found.until) : 0)
   // Read the commands first, because the log keeps growing.
-  const commands = extractCommands(events)
+  const commands = extractCommands(events.slice(0, end))
+  // The replay is the same run until the first command that it lacks.
+  const until = extractCommands(events.slice(end))[0]?.t ?? Math.max(clock.now, events.at(-1)?.t ?? 0)
   const before = listSetUpCommands(began.lab)
   const links = await ports.links()
   return {
@@ -43,9 +65,9 @@ export async function buildRunLink(
     sandbox: links.sandbox,
     commands,
     ...(before.length > 0 && { before }),
-    until: Math.max(clock.now, events.at(-1)?.t ?? 0),
+    until,
     moment: await asMoment(at, events, links),
-    ...(isFailing && { failure: found.failure }),
+    ...(hasFailure && { failure: found.failure }),
   }
 }
 

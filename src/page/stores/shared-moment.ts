@@ -19,7 +19,9 @@ export function findMomentInView(
   events: readonly LabEvent[],
   { cursor, selectedSeq }: Omit<ViewSelection, 'source'>,
 ): LabEvent | null {
-  const selected = selectedSeq === null ? undefined : events[selectedSeq]
+  const chosen = selectedSeq === null ? undefined : events[selectedSeq]
+  // An event stays selected when the user rewinds to before it.
+  const selected = chosen !== undefined && chosen.t <= (cursor ?? Infinity) ? chosen : undefined
   if (selected !== undefined && comesAgain(selected)) return selected
   let last = selected?.seq ?? (cursor === null ? events.length : countAt(events, cursor)) - 1
   while (last > 0 && (isConnectionEvent(events[last]!) || !comesAgain(events[last]!))) last--

@@ -10,7 +10,7 @@ import { openOwnRun } from '../../stores/own-run.ts'
 import { openPackages } from '../../stores/packages.ts'
 import { autosaveWorkspace, loadDraft, NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
 import { createProgress } from '../../stores/progress.ts'
-import { buildRunLink } from '../../stores/share-link.ts'
+import { buildSharePath } from '../../stores/share-link.ts'
 import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
 import { createWorkspace } from '../../stores/workspace.ts'
 import type { Authoring } from './authoring.ts'
@@ -84,8 +84,8 @@ export async function openAsLearner(
     ...packages.stores,
     terminal: lazyTerminal(run, workspace, settings, ports, lesson),
     project: () => ports.projectOf(lesson, { ...files() }),
-    share: async () =>
-      links.writeLink(await buildRunLink(toLinkBaseLesson(lesson), run.getState(), own.ui.getState(), ports)),
+    share: (options) =>
+      buildSharePath(toLinkBaseLesson(lesson), run.getState(), own.ui.getState(), ports, options, lesson),
     async dispose() {
       packages.dispose()
       own.dispose()

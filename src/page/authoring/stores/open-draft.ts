@@ -18,15 +18,18 @@ import { openOwnRun } from '../../stores/own-run.ts'
 import { openPackages } from '../../stores/packages.ts'
 import { autosaveWorkspace, loadDraft } from '../../stores/persist/autosave.ts'
 import { toDraftId } from '../../stores/playground/ids.ts'
-import { buildRunLink } from '../../stores/share-link.ts'
+import { buildSharePath } from '../../stores/share-link.ts'
+import { SolutionInLink } from '../../stores/share-options.ts'
 import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
 import { canEdit, createWorkspace, type WorkspaceStore } from '../../stores/workspace.ts'
+import { trackAnswers } from './answers.ts'
 import { DRAFT_NOT_FOUND, type Authoring } from './authoring.ts'
 import { createHistory, type History } from './history.ts'
 import type { Library } from './library.ts'
 import { createMutations } from './mutations.ts'
 import { createProof, type Proof } from './proof.ts'
 import { Prover } from './prover.ts'
+import { listPublished } from './published.ts'
 import { readDraft, type ParsedDraft } from './read-draft.ts'
 import { showFiles } from './shown-files.ts'
 
@@ -122,10 +125,13 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     show: (wanted) => state.setState({ focus: wanted }),
     tell,
   })
+  const answers = trackAnswers(() => buildRunFiles(draft(), { kind: 'starter' }, view().ground))
   let running: Files = {}
   const runFiles = (): Files => {
     const next = buildRunFiles(draft(), view().focus, view().ground)
-    return Object.keys(computeFileEdits(running, next)).length === 0 ? running : (running = next)
+    if (Object.keys(computeFileEdits(running, next)).length === 0) return running
+    if (view().focus.kind !== 'starter') answers.note(next)
+    return (running = next)
   }
   const checks = (): Files => selectPytestFiles(prefixPaths('checks', filesUnder(applyFirstDraw(draft()), 'checks')))
   const own = openOwnRun(workspace, { lesson, files: runFiles, checks, onVerdict() {} }, authoring.app.settings, ports)
@@ -191,10 +197,12 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, authoring.app.settings, ports, lesson),
     project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, runFiles()),
-    share: async () =>
-      (await ports.links()).writeLink(
-        await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports),
-      ),
+    async share(options = {}) {
+      const run = own.run.store.getState()
+      if (!options.withSolution && answers.areIn(run)) throw new SolutionInLink()
+      const published = listPublished(draft(), library)
+      return buildSharePath(toLinkBaseLesson(lesson), run, own.ui.getState(), ports, options, published)
+    },
     async dispose() {
       isClosed = true
       for (const stop of [

@@ -2,7 +2,6 @@ import { Download, Link2 } from 'lucide-react'
 import { lazy, Suspense, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { continueEdition, draftToFolder, readDraftNote, withNote } from '../../../authoring/editing/draft.ts'
-import { stripForLearners } from '../../../authoring/sharing/for-learners.ts'
 import { writeLessonLink } from '../../../authoring/sharing/link.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
 import { LESSON_ID, type LessonFolder } from '../../../contract/lesson-folder.ts'
@@ -10,11 +9,13 @@ import { formatProblem } from '../../../contract/usage-error.ts'
 import { shortName } from '../../../course/lesson/lesson-names.ts'
 import { readUntrusted } from '../../../course/lesson/untrusted/read-folder.ts'
 import { useAppStores } from '../../stores/index.ts'
+import { SecretsChoice } from '../../ui/common/SecretList.tsx'
 import { Dialog } from '../../ui/design/Dialog.tsx'
 import { Button, InlineCode, plainToast } from '../../ui/design/index.ts'
 import { TextField } from '../../ui/panels/parts/fields.tsx'
-import { buildShareUrl } from '../../ui/share/copy-link.ts'
+import { buildShareUrl } from '../../ui/share/share-url.ts'
 import { isProved } from '../stores/proof.ts'
+import { prepareForLearners } from '../stores/published.ts'
 import { useDraft, useDraftState } from './context.ts'
 import { downloadDraft, saveZip } from './download.ts'
 import styles from './Dialogs.module.css'
@@ -63,8 +64,8 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
         <section className={styles.section} aria-labelledby="to-disk">
           <h3 id="to-disk">Keep it, or send it to another author</h3>
           <p>
-            The folder <code>lessons/{folder.id}</code> has everything, with the solution. Open it here again, or use it
-            with <code>faultline check</code> and <code>faultline build</code>.
+            The folder <code>lessons/{folder.id}</code> is your backup, so it has everything, with the solution and any
+            secrets. Open it here again, or use it with <code>faultline check</code> and <code>faultline build</code>.
           </p>
           <div className={styles.buttons}>
             <Button size="sm" icon={<Download />} onPress={() => downloadDraft(draft)}>
@@ -101,7 +102,11 @@ function FolderName({ id }: { id: string }) {
 function Share({ whole }: { whole: LessonFolder }) {
   const { library } = useDraft()
   const [hasSolution, setSolution] = useState(false)
-  const folder = useMemo(() => stripForLearners(whole, { hasSolution }), [whole, hasSolution])
+  const [withSecrets, setWithSecrets] = useState(false)
+  const { folder, secrets } = useMemo(
+    () => prepareForLearners(whole, library, { hasSolution, withSecrets }),
+    [whole, library, hasSolution, withSecrets],
+  )
   const path = useMemo(() => writeLessonLink(folder), [folder])
   /** Whatever would keep a learner from opening it; null until it has been read as they will read it. */
   const [problems, setProblems] = useState<SourceProblem[] | null>(null)
@@ -123,6 +128,7 @@ function Share({ whole }: { whole: LessonFolder }) {
         It opens on any Faultline site, marked as someone else’s, and earns nothing there. Wrong solutions and withheld
         checks are left out.
       </p>
+      <SecretsChoice secrets={secrets} isIncluded={withSecrets} onChange={setWithSecrets} />
       {problems?.slice(0, 1).map((problem) => (
         <p key={problem.message} className={styles.warning}>
           It cannot be shared yet. <InlineCode text={formatProblem(problem).replace('\n', '.')} />
@@ -131,7 +137,14 @@ function Share({ whole }: { whole: LessonFolder }) {
       {problems?.length === 0 && (
         <>
           <label className={styles.option}>
-            <input type="checkbox" checked={hasSolution} onChange={() => setSolution(!hasSolution)} />
+            <input
+              type="checkbox"
+              checked={hasSolution}
+              onChange={() => {
+                setSolution(!hasSolution)
+                setWithSecrets(false)
+              }}
+            />
             Let them see the solution
           </label>
           {path === null ? (

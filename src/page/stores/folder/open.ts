@@ -65,7 +65,9 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
     ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
     project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, files()),
-    share: () => buildSharePath(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports),
+    published: null,
+    share: (options) =>
+      buildSharePath(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports, options, null),
     async dispose() {
       packages.dispose()
       own.dispose()

@@ -18,7 +18,8 @@ import { openPackages } from '../packages.ts'
 import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
 import type { SettingsStore } from '../settings.ts'
-import { buildRunLink } from '../share-link.ts'
+import { buildRunLink, writeSharePath } from '../share-link.ts'
+import type { ShareOptions } from '../share-options.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createWorkspace } from '../workspace.ts'
 import { takeForkedRun } from './forked-run.ts'
@@ -73,10 +74,12 @@ export async function openProject(id: string, playground: Playground): Promise<L
     ports,
   )
   const card = createStore<ProjectCard>()(() => about)
-  const share = async (run: RunLink | { seed: number }) => {
+  const { published } = origin
+  const share = async (run: RunLink | { seed: number }, options?: ShareOptions) => {
     const links = await ports.links()
     const now = { ...card.getState(), files: workspace.getState().files }
-    return links.writeLink(projectLink(now, run, own.ui.getState(), links))
+    const events = 'commands' in run ? own.run.store.getState().events : []
+    return writeSharePath(projectLink(now, run, own.ui.getState(), links), { published, events }, ports, options)
   }
   const forked = takeForkedRun(id)
   const starts = forked === undefined && findLabFile(files()) !== undefined
@@ -95,7 +98,7 @@ export async function openProject(id: string, playground: Playground): Promise<L
     folder: null,
     playground: {
       card,
-      shareFiles: () => share({ seed: own.run.store.getState().seed }),
+      shareFiles: (options) => share({ seed: own.run.store.getState().seed }, options),
       async rename(name) {
         await projects.rename(project.id, name)
         card.setState({ name: tidyName(name) })
@@ -106,8 +109,9 @@ export async function openProject(id: string, playground: Playground): Promise<L
     terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
     project: () =>
       ports.projectOf({ ...lesson, title: card.getState().name, checks: selectTextFiles(checks()) }, files()),
-    share: async () =>
-      share(await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports)),
+    published,
+    share: async (options) =>
+      share(await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports), options),
     async dispose() {
       packages.dispose()
       own.dispose()

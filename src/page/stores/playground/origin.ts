@@ -7,6 +7,8 @@ export type LoadLesson = (id: string) => Promise<Lesson>
 interface Origin {
   /** Replaces these parts of the project's lesson. */
   kept: Partial<Pick<Lesson, 'requests' | 'faults' | 'seeds' | 'open'>>
+  /** The lesson, whose made-up secrets are public; null if there is none. */
+  published: Lesson | null
   ports: StorePorts
 }
 
@@ -23,11 +25,12 @@ export async function loadProjectOrigin(
   const lesson = lessonId === undefined ? null : await load(lessonId).catch(() => null)
   if (lesson === null) {
     const requests = await ports.requestsInReadme?.(getFileText(files, 'README.md') ?? '')
-    return { kept: { requests: requests ?? [] }, ports }
+    return { kept: { requests: requests ?? [] }, published: null, ports }
   }
   const { requests, faults, seeds, open } = lesson
   return {
     kept: { requests, faults, seeds, open },
+    published: lesson,
     ports: {
       ...ports,
       loadWorld: () => ports.loadWorld(lesson.id),

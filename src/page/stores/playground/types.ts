@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Files } from '../contract.ts'
 import type { DraftStorage } from '../persist/types.ts'
+import type { ShareOptions } from '../share-options.ts'
 
 /** A project of the playground, as the list of projects shows it. */
 export interface ProjectCard {
@@ -53,5 +54,5 @@ export interface OpenProject {
   card: StoreApi<ProjectCard>
   rename(name: string): Promise<void>
   /** Returns the path of a link to the project without its run. Rejects if the project does not fit. */
-  shareFiles(): Promise<string>
+  shareFiles(options?: ShareOptions): Promise<string>
 }

@@ -12,6 +12,7 @@ import type { LessonCard } from '../../stores/contract.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { Button } from '../design/Button.tsx'
 import { saveAs } from '../design/save-as.ts'
+import { confirmSecrets } from './confirm-secrets.ts'
 import { Lessons } from './Missing.tsx'
 import styles from './certificate.module.css'
 
@@ -25,13 +26,16 @@ interface Props {
 /** What a learner can do with a certificate that they have earned. */
 export function Earned({ award, certificates, evidence }: Props) {
   const [said, say] = useState<{ about: Evidence; text: string; link?: string } | null>(null)
-  const save = (about: Evidence) => {
+  const { loadLesson } = useAppStores()
+  const save = async (about: Evidence) => {
+    if (!(await confirmSecrets(about, loadLesson, 'certificate'))) return
     const file = new Blob([writeCertificate(about, css)])
     if (file.size > MAX_CERTIFICATE_BYTES) return say({ about, text: tooLarge(about) })
     saveAs(`certificate-${about.kind}-${about.fingerprint.slice(0, 5)}.html`, file, 'text/html')
     say({ about, text: 'Saved. Keep this file: it is your certificate, even if this browser loses your progress.' })
   }
   const copy = async (about: Evidence) => {
+    if (!(await confirmSecrets(about, loadLesson, 'link'))) return
     const link = writeEvidenceLink(about)
     if (link === null) return say({ about, text: 'Your work is too large for a link. Send the saved file instead.' })
     try {
@@ -46,7 +50,7 @@ export function Earned({ award, certificates, evidence }: Props) {
   return (
     <>
       <p className={styles.actions}>
-        <Button variant="primary" icon={<Download />} isDisabled={isDisabled} onPress={() => save(evidence!)}>
+        <Button variant="primary" icon={<Download />} isDisabled={isDisabled} onPress={() => void save(evidence!)}>
           Save the certificate
         </Button>
         <Button icon={<Printer />} isDisabled={isDisabled} onPress={() => window.print()}>

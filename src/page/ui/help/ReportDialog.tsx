@@ -3,7 +3,7 @@ import { canShare, useLesson, useLessonStores } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, saveAs } from '../design/index.ts'
 import { sectionInView } from '../course/headings.ts'
-import { buildShareUrl } from '../share/copy-link.ts'
+import { buildShareUrl } from '../share/share-url.ts'
 import { reportText, resolveReportTarget, type Report } from './report.ts'
 import styles from './ReportDialog.module.css'
 
@@ -77,7 +77,7 @@ export default function ReportDialog({ onClose }: { onClose(): void }) {
         {run !== null && (
           <label className={styles.choice}>
             <input type="checkbox" checked={withRun} onChange={(event) => setWithRun(event.currentTarget.checked)} />
-            Add my run: my changed files, the seed and what I did to the lab
+            Add my run: my changed files, the seed and what I did to the lab, with stand-ins for any secrets
           </label>
         )}
         <details>

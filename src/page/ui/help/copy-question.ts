@@ -1,12 +1,17 @@
 import { logKey, type CheckSummary, type LessonStores } from '../../stores/index.ts'
+import { publishedOf } from '../../stores/lesson-stores.ts'
+import { textWithoutSecrets } from '../../stores/secrets/files.ts'
 import { saveAs, toast } from '../design/index.ts'
 import { assistantText } from './assistant-text.ts'
 
 /** Copies a question for an assistant about a failed check to the clipboard. */
-export async function copyQuestion(check: CheckSummary, { lesson, workspace, checks }: LessonStores): Promise<void> {
+export async function copyQuestion(check: CheckSummary, stores: LessonStores): Promise<void> {
+  const { lesson, workspace, checks } = stores
+  const { files } = workspace.getState()
   const { id, seed } = check.shown
   const log = checks.getState().logs.get(logKey(id, seed)) ?? null
-  const text = assistantText({ lesson, task: taskOf(lesson.prose), files: workspace.getState().files, check, log })
+  const question = assistantText({ lesson, task: taskOf(lesson.prose), files, check, log })
+  const text = textWithoutSecrets(question, files, publishedOf(stores))
   try {
     await navigator.clipboard.writeText(text)
     toast('Copied: the task, your code, the failed check and what happened. Paste it into your assistant.')

@@ -9,7 +9,7 @@ import type { Puzzles } from '../../stores/review/puzzles.ts'
 import { Button } from '../design/Button.tsx'
 import { InlineCode } from '../design/InlineCode.tsx'
 import { LessonLink } from '../review/LessonLink.tsx'
-import { buildShareUrl } from '../share/copy-link.ts'
+import { buildShareUrl } from '../share/share-url.ts'
 import styles from './Puzzle.module.css'
 
 interface Props {

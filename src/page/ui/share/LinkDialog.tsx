@@ -1,5 +1,6 @@
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
+import { RUN_LINK_CONTENT } from './share-url.ts'
 import styles from './Share.module.css'
 
 /** Shows a link for copying by hand. */
@@ -15,10 +16,7 @@ export function LinkDialog({ link, onClose }: { link: string; onClose(): void })
         </Button>
       }
     >
-      <p>
-        The link could not be copied. Copy it from here: it contains your changed files, the seed and what you did to
-        the lab.
-      </p>
+      <p>The link could not be copied. Copy it from here: it holds {RUN_LINK_CONTENT}.</p>
       <textarea
         className={styles.link}
         readOnly

@@ -3,10 +3,12 @@ import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { canShare, useLessonStores, type OpenProject } from '../../stores/index.ts'
 import { extractCommands } from '../../stores/run/past-run.ts'
+import type { Secret } from '../../stores/secrets/redaction.ts'
+import { SecretsChoice } from '../common/SecretList.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
-import { buildShareUrl } from './copy-link.ts'
+import { buildShareUrl } from './share-url.ts'
 import { embedCode } from './embed-code.ts'
 import styles from './ShareDialog.module.css'
 
@@ -22,11 +24,14 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
     return canShare(run, stores.ui.getState()) && extractCommands(run.events).length > 0
   })
   const [withRun, setWithRun] = useState(hasRun)
+  const [withSecrets, setWithSecrets] = useState(false)
+  const [secrets, setSecrets] = useState<Secret[]>([])
   const [made, setMade] = useState<Made>(null)
   useEffect(() => {
     let left = false
     setMade(null)
-    void (withRun ? stores.share() : project.shareFiles())
+    const options = { withSecrets, onSecrets: (found: Secret[]) => left || setSecrets(found) }
+    void (withRun ? stores.share(options) : project.shareFiles(options))
       .then(
         (path): Made => ({ link: buildShareUrl(path) }),
         (error: unknown): Made => ({ problem: getErrorMessage(error) }),
@@ -37,22 +42,28 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
     return () => {
       left = true
     }
-  }, [stores, project, withRun])
+  }, [stores, project, withRun, withSecrets])
 
+  // A run may have further secrets, which the user has not seen in the list yet.
+  const chooseRun = (isWanted: boolean) => {
+    setWithRun(isWanted)
+    setWithSecrets(false)
+  }
   const link = made !== null && 'link' in made ? made.link : ''
   return (
     <Dialog title="Share this project" size="md" isOpen onClose={onClose}>
       <div className={styles.body}>
         <p>
           Anyone with the link can run the project and fork it. The link itself holds all the files, so nothing is
-          uploaded, and it does not change when you edit them later. Remove any real passwords first.
+          uploaded, and it does not change when you edit them later.
         </p>
         {hasRun && (
           <label className={styles.choice}>
-            <input type="checkbox" checked={withRun} onChange={(event) => setWithRun(event.target.checked)} />
-            Replay my requests and faults, up to the moment in view
+            <input type="checkbox" checked={withRun} onChange={(event) => chooseRun(event.target.checked)} />
+            Replay my requests, faults, commands and edits, up to the moment in view
           </label>
         )}
+        <SecretsChoice secrets={secrets} isIncluded={withSecrets} onChange={setWithSecrets} />
         {made !== null && 'problem' in made ? (
           <div className={styles.problem} role="alert">
             <p>

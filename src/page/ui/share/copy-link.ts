@@ -1,36 +1,44 @@
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { LessonStores } from '../../stores/index.ts'
+import type { Secret } from '../../stores/secrets/redaction.ts'
+import { SolutionInLink, type ShareOptions } from '../../stores/share-options.ts'
 import { toast } from '../design/index.ts'
+import { buildShareUrl, RUN_LINK_CONTENT } from './share-url.ts'
 
 /** Copies a link to the moment in view. If the clipboard is unavailable, passes the link to `show`. */
-export async function copyLink(stores: LessonStores, show: (link: string) => void): Promise<void> {
-  let link: string
+export async function copyLink(
+  stores: LessonStores,
+  show: (link: string) => void,
+  options: ShareOptions = {},
+): Promise<void> {
+  let path: string | null
   try {
-    link = buildShareUrl(await stores.share())
+    path = await makePath(stores, options)
   } catch (error) {
+    if (error instanceof SolutionInLink)
+      return toast(error.message, 'degraded', {
+        title: 'Share the solution too',
+        run: () => void copyLink(stores, show, { withSolution: true }),
+      })
     const help = error instanceof Error && 'help' in error ? ` ${String(error.help)}` : ''
     return toast(`${getErrorMessage(error)}${help}`, 'failed')
   }
+  if (path === null) return
+  const link = buildShareUrl(path)
   try {
     await navigator.clipboard.writeText(link)
-    toast(
-      `Link copied, ${link.length.toLocaleString('en')} characters. It holds your changed files, the seed and what you did to the lab.`,
-    )
+    toast(`Link copied, ${link.length.toLocaleString('en')} characters. It holds ${RUN_LINK_CONTENT}.`)
   } catch {
     // Pages served over plain HTTP cannot use the clipboard, and some browsers ask for permission.
     show(link)
   }
 }
 
-/**
- * Parameters that are private to this machine or learner: a folder, a host, and a learning platform's data about a
- * visit.
- */
-const PRIVATE = ['folder', 'finding', 'host', 'endpoint', 'fetch', 'actor', 'registration', 'activityId']
-
-/** Returns the page's address with another part after the #, without private parameters. */
-export function buildShareUrl(path: string, own: string = location.href): string {
-  const address = new URL(own)
-  for (const name of PRIVATE) address.searchParams.delete(name)
-  return `${address.href.split('#')[0]}#${path}`
+/** Resolves to null if the user is asked about their secrets, and cancels. */
+async function makePath(stores: LessonStores, options: ShareOptions): Promise<string | null> {
+  const secrets: Secret[] = []
+  const path = await stores.share({ ...options, onSecrets: (found) => secrets.push(...found) })
+  if (secrets.length === 0) return path
+  const answer = await (await import('../common/ask-about-secrets.tsx')).askAboutSecrets(secrets, { what: 'link' })
+  return answer === 'cancel' ? null : answer === 'include' ? stores.share({ ...options, withSecrets: true }) : path
 }

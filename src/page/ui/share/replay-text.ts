@@ -12,13 +12,17 @@ export function replayStatusText(
     : otherLibraries
       ? 'The files and actions are the same, but the Python libraries have changed since the link was made.'
       : 'The files and actions are the same, but the link was made with a different version of the page.'
+  if (link.hasStandIns && moment !== undefined && arrival.kind !== 'playing' && !otherLesson)
+    return arrival.kind === 'similar'
+      ? `This is a replay with stand-ins for the sender’s secrets, at ${clock((arrival.found ?? moment).t)}.`
+      : 'The replay differs from the shared run, probably because it has stand-ins for the sender’s secrets.'
   switch (arrival.kind) {
     case 'playing':
       return moment === undefined
         ? `It is being replayed up to ${clock(link.until)}.`
         : `It is being replayed up to ${place}.`
     case 'no-run':
-      return 'It runs in your browser.'
+      return `It runs in your browser${link.hasStandIns ? ', with stand-ins for the sender’s secrets' : ''}.`
     case 'same':
       return `This is an exact replay, at ${place}.`
     case 'similar':

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useLessonStores } from '../../stores/index.ts'
 import { Button, toast } from '../design/index.ts'
-import { buildShareUrl } from '../share/copy-link.ts'
+import { buildShareUrl } from '../share/share-url.ts'
 import { useSitting } from './use-sitting.ts'
 import styles from '../scoring/sitting.module.css'
 

@@ -2,18 +2,24 @@ import type { Files } from '../../../contract/files.ts'
 import { listUnlockedProjects } from '../../../contract/repository.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { LessonStores } from '../../stores/index.ts'
+import { publishedOf } from '../../stores/lesson-stores.ts'
+import { chooseSecrets } from '../common/choose-secrets.ts'
 import { saveAs, plainToast, toast } from '../design/index.ts'
 import { createProjectZip } from './zip.ts'
 
 /** [PG13] Saves the workspace as a zip, with a project that runs on the learner's own machine. */
 export async function downloadProject(stores: LessonStores): Promise<void> {
-  const { lesson, playground, project, download } = stores
+  const { lesson, playground, project, download, workspace } = stores
   if (download) return download()
+  // While the edits are not saved, the download is the only copy that lasts.
+  const isBackup = workspace.getState().save.kind === 'memory'
   const title = playground?.card.getState().name
   const name = title === undefined ? (lesson.id.split('/').at(-1) ?? 'lab') : slugOf(title)
   try {
     const [exported, extras] = await Promise.all([project(), extrasOf(stores)])
-    const files = { ...extras, ...exported }
+    const whole = { ...extras, ...exported }
+    const files = isBackup ? whole : await chooseSecrets(whole, publishedOf(stores), workspace.getState().files)
+    if (files === null) return
     // Compose names its project after the folder, which therefore needs a Latin letter or a digit.
     saveAs(`${name}.zip`, createProjectZip(files, /[a-z\d]/i.test(name) ? name : 'project'), 'application/zip')
     const [unlocked] = lesson.milestone ? listUnlockedProjects(files) : []

@@ -1,8 +1,9 @@
 import { Download, History } from 'lucide-react'
 import type { Deviation } from '../../../../contract/chaos-experiment.ts'
 import { useLessonStores, useRun, type ExperimentsState } from '../../../stores/index.ts'
+import { publishedOf } from '../../../stores/lesson-stores.ts'
 import { clockText, withSeconds } from '../../../../views/reducers/index.ts'
-import { Button, Mark, saveAs } from '../../design/index.ts'
+import { Button, Mark, NOT_LOADED, plainToast, saveAs } from '../../design/index.ts'
 import { findProbedEvent } from './step-text.ts'
 import styles from './ExperimentPanel.module.css'
 
@@ -13,6 +14,14 @@ export function Verdict({
   outcome: NonNullable<ExperimentsState['outcome']>
 }) {
   const { held, text, deviations } = verdict
+  const stores = useLessonStores()
+  // [PG22] A journal repeats its experiment, with the headers of its requests.
+  const save = async () => {
+    const { textWithoutSecrets } = await import('../../../stores/secrets/files.ts')
+    const name = file.replace(/^.*\//, '').replace(/\.\w+$/, '')
+    const safe = textWithoutSecrets(journal, stores.workspace.getState().files, publishedOf(stores))
+    saveAs(`${name}-journal.json`, safe, 'application/json')
+  }
   return (
     <section aria-label="Result" className={styles.verdict} data-held={held}>
       <p role="status">
@@ -29,16 +38,7 @@ export function Verdict({
         size="sm"
         variant="quiet"
         icon={<Download aria-hidden />}
-        onPress={() =>
-          saveAs(
-            `${file
-              .split('/')
-              .at(-1)!
-              .replace(/\.\w+$/, '')}-journal.json`,
-            journal,
-            'application/json',
-          )
-        }
+        onPress={() => void save().catch(() => plainToast(NOT_LOADED))}
       >
         Save the journal
       </Button>
