@@ -1,5 +1,5 @@
-import { Fragment, lazy, Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react'
-import { Route, Router, Switch } from 'wouter'
+import { Fragment, Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react'
+import { Route, Router, Switch, useLocation } from 'wouter'
 import { useHashLocation } from 'wouter/use-hash-location'
 import { AppStoresProvider, useAppStores, useSettings, type AppStores } from '../stores/index.ts'
 import { Guard } from './design/Guard.tsx'
@@ -10,31 +10,34 @@ import { LessonSkeleton } from './pages/LessonSkeleton.tsx'
 import { NotFound } from './pages/NotFound.tsx'
 import { TopBars } from './TopBars.tsx'
 import { useTheme } from './common/theme.ts'
+import { renewableLazy } from './design/renewable-lazy.tsx'
 
 /** Neither the first page nor a lesson needs these. */
 const around = () => import('./pages/around.ts')
-const FolderLoader = lazy(async () => ({ default: (await around()).FolderLoader }))
-const GlossaryPage = lazy(async () => ({ default: (await around()).GlossaryPage }))
-const HostLoader = lazy(async () => ({ default: (await around()).HostLoader }))
-const HostQuestion = lazy(async () => ({ default: (await around()).HostQuestion }))
-const LinkLoader = lazy(async () => ({ default: (await around()).LinkLoader }))
-const PartPage = lazy(async () => ({ default: (await around()).PartPage }))
-const PartReview = lazy(async () => ({ default: (await around()).PartReview }))
-const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage }))
-const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
-const DefencePage = lazy(() => import('./defence/DefencePage.tsx'))
-const ManualPage = lazy(() => import('./manual/ManualPage.tsx'))
-const OfflinePage = lazy(() => import('./offline/OfflinePage.tsx'))
-const PuzzlePages = lazy(() => import('./puzzles/PuzzlePages.tsx'))
-const ReviewPage = lazy(() => import('./daily/ReviewPage.tsx'))
-const SchoolPages = lazy(() => import('./school/SchoolPages.tsx'))
-const SelfTestPage = lazy(() => import('./self-test/SelfTestPage.tsx'))
-const CertificatePage = lazy(() => import('./certificate/CertificatePage.tsx'))
-const VerifyPage = lazy(() => import('./certificate/VerifyPage.tsx'))
-const PlaygroundHome = lazy(() => import('./playground/PlaygroundHome.tsx'))
-const GitHubLink = lazy(() => import('./playground/import/GitHubLink.tsx'))
-const ProjectLoader = lazy(() => import('./playground/ProjectLoader.tsx'))
-const SittingLoader = lazy(async () => ({ default: (await import('./sitting/SittingLoader.tsx')).SittingLoader }))
+const FolderLoader = renewableLazy(async () => ({ default: (await around()).FolderLoader }))
+const GlossaryPage = renewableLazy(async () => ({ default: (await around()).GlossaryPage }))
+const HostLoader = renewableLazy(async () => ({ default: (await around()).HostLoader }))
+const HostQuestion = renewableLazy(async () => ({ default: (await around()).HostQuestion }))
+const LinkLoader = renewableLazy(async () => ({ default: (await around()).LinkLoader }))
+const PartPage = renewableLazy(async () => ({ default: (await around()).PartPage }))
+const PartReview = renewableLazy(async () => ({ default: (await around()).PartReview }))
+const ProgressPage = renewableLazy(async () => ({ default: (await around()).ProgressPage }))
+const RecordPage = renewableLazy(async () => ({ default: (await around()).RecordPage }))
+const DefencePage = renewableLazy(() => import('./defence/DefencePage.tsx'))
+const ManualPage = renewableLazy(() => import('./manual/ManualPage.tsx'))
+const OfflinePage = renewableLazy(() => import('./offline/OfflinePage.tsx'))
+const PuzzlePages = renewableLazy(() => import('./puzzles/PuzzlePages.tsx'))
+const ReviewPage = renewableLazy(() => import('./daily/ReviewPage.tsx'))
+const SchoolPages = renewableLazy(() => import('./school/SchoolPages.tsx'))
+const SelfTestPage = renewableLazy(() => import('./self-test/SelfTestPage.tsx'))
+const CertificatePage = renewableLazy(() => import('./certificate/CertificatePage.tsx'))
+const VerifyPage = renewableLazy(() => import('./certificate/VerifyPage.tsx'))
+const PlaygroundHome = renewableLazy(() => import('./playground/PlaygroundHome.tsx'))
+const GitHubLink = renewableLazy(() => import('./playground/import/GitHubLink.tsx'))
+const ProjectLoader = renewableLazy(() => import('./playground/ProjectLoader.tsx'))
+const SittingLoader = renewableLazy(async () => ({
+  default: (await import('./sitting/SittingLoader.tsx')).SittingLoader,
+}))
 
 /** What a school puts around every page. */
 type Around = ComponentType<{ children: ReactNode }>
@@ -44,14 +47,24 @@ export function App({ stores, Around = Fragment }: { stores: AppStores; Around?:
   return (
     <AppStoresProvider stores={stores}>
       <Router hook={useHashLocation}>
-        <Guard instead={(error) => <Broken error={error} />}>
+        <PageGuard>
           <TopBars />
-          <Guard instead={(error) => <Broken error={error} />}>
+          <PageGuard>
             <Pages Around={Around} />
-          </Guard>
-        </Guard>
+          </PageGuard>
+        </PageGuard>
       </Router>
     </AppStoresProvider>
+  )
+}
+
+/** [U106] A page's failure ends when the learner goes to another page. */
+function PageGuard({ children }: { children: ReactNode }) {
+  const [location] = useLocation()
+  return (
+    <Guard of={location} instead={(failed) => <Broken {...failed} />}>
+      {children}
+    </Guard>
   )
 }
 
@@ -80,7 +93,7 @@ function Pages({ Around }: { Around: Around }) {
 
 function Routes() {
   const { authoring } = useAppStores()
-  const [Authoring] = useState(() => lazy(authoring!))
+  const [Authoring] = useState(() => renewableLazy(authoring!))
   return (
     <Switch>
       <Route path="/">

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react'
+import { Suspense, useEffect, useSyncExternalStore } from 'react'
 import { useRoute } from 'wouter'
 import { reportUpdate, siteUpdate, UPDATED } from '../../lib/site-update.ts'
 import { useAppStores } from '../stores/index.ts'
@@ -6,15 +6,15 @@ import { computerBusy } from '../stores/computer-busy.ts'
 import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
 import { memoryShortage } from '../stores/persist/out-of-memory.ts'
 import { Button } from './design/Button.tsx'
-import { Guard } from './design/Guard.tsx'
 import { isPageOutdated } from './common/page-version.ts'
 import { TopBar } from './common/TopBar.tsx'
+import { lazyOptional, lazyPart } from './design/lazy.tsx'
 
-const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
-const WorkBars = lazy(() => import('./school/learner/WorkBars.tsx'))
-const SmallFrame = lazy(() => import('./school/learner/SmallFrame.tsx'))
-const MemoryBar = lazy(() => import('./memory/MemoryBar.tsx'))
-const BackupReminder = lazy(() => import('./backup/BackupReminder.tsx'))
+const PlatformBar = lazyPart(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
+const WorkBars = lazyPart(() => import('./school/learner/WorkBars.tsx'))
+const SmallFrame = lazyPart(() => import('./school/learner/SmallFrame.tsx'))
+const MemoryBar = lazyOptional(() => import('./memory/MemoryBar.tsx'))
+const BackupReminder = lazyOptional(() => import('./backup/BackupReminder.tsx'))
 
 /** Messages above every page. Usually there are none. */
 export function TopBars() {
@@ -33,11 +33,9 @@ export function TopBars() {
         />
       )}
       {loss !== null && loss !== 'told' && !isEmbedded && (
-        <Guard instead={() => null}>
-          <Suspense>
-            <MemoryBar loss={loss} />
-          </Suspense>
-        </Guard>
+        <Suspense>
+          <MemoryBar loss={loss} />
+        </Suspense>
       )}
       {platform !== null && (
         <Suspense>
@@ -55,11 +53,9 @@ export function TopBars() {
         </Suspense>
       )}
       {!isEmbedded && (isWebKit() || isInForeignFrame()) && (
-        <Guard instead={() => null}>
-          <Suspense>
-            <BackupReminder />
-          </Suspense>
-        </Guard>
+        <Suspense>
+          <BackupReminder />
+        </Suspense>
       )}
     </div>
   )

@@ -1,5 +1,5 @@
 import { Command as CommandIcon, GraduationCap, History, Send } from 'lucide-react'
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { Brand } from '../../ui/brand/Brand.tsx'
 import { useIsPhone } from '../../ui/common/use-media-query.ts'
@@ -9,10 +9,11 @@ import { LayoutSwitch } from '../../ui/workbench/LayoutSwitch.tsx'
 import { RunControls } from '../../ui/workbench/RunControls.tsx'
 import { useDraft, useDraftState } from './context.ts'
 import { HistoryDialog } from './HistoryDialog.tsx'
+import { lazyDialog } from '../../ui/design/lazy.tsx'
 import actions from '../../ui/playground/ProjectHeader.module.css'
 import header from '../../ui/workbench/Header.module.css'
 
-const PublishDialog = lazy(() => import('./PublishDialog.tsx'))
+const PublishDialog = lazyDialog(() => import('./PublishDialog.tsx'))
 
 export function EditorHeader() {
   const { id } = useDraft()

@@ -1,16 +1,17 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { Route, Switch } from 'wouter'
 import { LessonSkeleton } from '../../ui/pages/LessonSkeleton.tsx'
 import { NotFound } from '../../ui/pages/NotFound.tsx'
 import type { Authoring } from '../stores/authoring.ts'
 import { AuthoringContext } from './context.ts'
+import { renewableLazy } from '../../ui/design/renewable-lazy.tsx'
 
 /** Whoever only takes a shared lesson loads none of the editor. */
-const Home = lazy(() => import('./Home.tsx'))
-const DraftLoader = lazy(() => import('./DraftLoader.tsx'))
-const FromSchool = lazy(() => import('./FromSchool.tsx'))
-const Rehearsal = lazy(() => import('./Rehearsal.tsx'))
-const SharedLesson = lazy(() => import('./SharedLesson.tsx'))
+const Home = renewableLazy(() => import('./Home.tsx'))
+const DraftLoader = renewableLazy(() => import('./DraftLoader.tsx'))
+const FromSchool = renewableLazy(() => import('./FromSchool.tsx'))
+const Rehearsal = renewableLazy(() => import('./Rehearsal.tsx'))
+const SharedLesson = renewableLazy(() => import('./SharedLesson.tsx'))
 
 export function Pages({ authoring }: { authoring: Authoring }) {
   return (

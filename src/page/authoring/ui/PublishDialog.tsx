@@ -1,5 +1,5 @@
 import { Download, Link2 } from 'lucide-react'
-import { lazy, Suspense, useEffect, useMemo, useState } from 'react'
+import { Suspense, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { continueEdition, draftToFolder, readDraftNote, withNote } from '../../../authoring/editing/draft.ts'
 import { writeLessonLink } from '../../../authoring/sharing/link.ts'
@@ -18,9 +18,10 @@ import { isProved } from '../stores/proof.ts'
 import { prepareForLearners } from '../stores/published.ts'
 import { useDraft, useDraftState } from './context.ts'
 import { downloadDraft, saveZip } from './download.ts'
+import { lazyPart } from '../../ui/design/lazy.tsx'
 import styles from './Dialogs.module.css'
 
-const PublishLesson = lazy(() => import('../../ui/school/teach/PublishLesson.tsx'))
+const PublishLesson = lazyPart(() => import('../../ui/school/teach/PublishLesson.tsx'))
 
 /** The ways in which a draft leaves the page: to a class, to anybody, and to the author's own disk. */
 export default function PublishDialog({ onClose }: { onClose(): void }) {

@@ -1,5 +1,5 @@
 import { ArrowRight } from 'lucide-react'
-import { lazy, Suspense, useCallback, useEffect, useRef, useState } from 'react'
+import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { plural } from '../../../lib/plural.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import type { DailyReview } from '../../stores/review/daily-review.ts'
@@ -17,9 +17,10 @@ import { LessonLink } from '../review/LessonLink.tsx'
 import { Loaded } from '../review/Loaded.tsx'
 import { MissedQuestion } from './MissedQuestion.tsx'
 import { PullRequest } from '../review/PullRequest.tsx'
+import { lazyPart } from '../design/lazy.tsx'
 import styles from '../review/Review.module.css'
 
-const DailyChallenge = lazy(() => import('./DailyChallenge.tsx'))
+const DailyChallenge = lazyPart(() => import('./DailyChallenge.tsx'))
 
 /** [RV5] Ten minutes of pull requests, missed questions and the learner's own code. */
 export default function ReviewPage() {

@@ -1,5 +1,5 @@
 import { FlaskConical, Play } from 'lucide-react'
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { DEFENCE_LIMITS, type CatchQuestion } from '../../../contract/defence.ts'
 import { getFileText } from '../../../contract/files.ts'
 import type { TestRun } from '../../stores/defence/lab.ts'
@@ -12,8 +12,9 @@ import { LabCalls } from './LabCalls.tsx'
 import { OwnCode } from './OwnCode.tsx'
 import { isPassing, TestResults } from './TestResults.tsx'
 import { useSending } from './use-sending.ts'
+import { lazyPart } from '../design/lazy.tsx'
 
-const TestsEditor = lazy(() => import('./TestsEditor.tsx'))
+const TestsEditor = lazyPart(() => import('./TestsEditor.tsx'))
 
 /** The candidate writes tests that must find a bug which they cannot see. */
 export function CatchIt({ lab, question, draft, sending, onDraft, onAnswer }: AskedAs<CatchQuestion>) {

@@ -3,6 +3,8 @@ import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from 'react-aria-c
 import { X } from 'lucide-react'
 import { IconButton } from './Button.tsx'
 import { classes } from './classes.ts'
+import { Failure } from './Failure.tsx'
+import { Guard } from './Guard.tsx'
 import { MODAL_ATTRIBUTE } from './modal.ts'
 import styles from './Dialog.module.css'
 
@@ -53,7 +55,7 @@ export function Dialog({
             )}
           </header>
           <div className={styles.body} {...(scrolls ? { tabIndex: 0 } : {})}>
-            {children}
+            <Guard instead={(failed) => <Failure {...failed} />}>{children}</Guard>
           </div>
           {actions !== undefined && <footer className={styles.actions}>{actions}</footer>}
         </AriaDialog>

@@ -1,14 +1,21 @@
 import { Component, type ReactNode } from 'react'
+import { LoadError } from './renewable-lazy.tsx'
+
+export interface Failed {
+  error: Error
+  /** Renders the part again, and fetches its code again if that did not arrive. */
+  retry(this: void): void
+}
 
 interface GuardProps {
-  /** Renders what replaces the broken part; `retry` renders the part again. */
-  instead(error: Error, retry: () => void): ReactNode
+  /** Renders what replaces the broken part. */
+  instead(failed: Failed): ReactNode
   /** When this value changes (another page, another panel), the part is rendered again. */
   of?: unknown
   children: ReactNode
 }
 
-/** Limits a bug to one part of the page. Without this, React would unmount the whole page. */
+/** [U106] Limits a failure to one part of the page. Without this, React would unmount the whole page. */
 export class Guard extends Component<GuardProps, { error: Error | null; of: unknown }> {
   override state: { error: Error | null; of: unknown } = { error: null, of: this.props.of }
 
@@ -20,8 +27,14 @@ export class Guard extends Component<GuardProps, { error: Error | null; of: unkn
     return of === state.of ? null : { of, error: null }
   }
 
+  override componentDidCatch(error: unknown) {
+    if (error instanceof LoadError) error.renew()
+  }
+
   override render() {
     const { error } = this.state
-    return error === null ? this.props.children : this.props.instead(error, () => this.setState({ error: null }))
+    return error === null
+      ? this.props.children
+      : this.props.instead({ error, retry: () => this.setState({ error: null }) })
   }
 }

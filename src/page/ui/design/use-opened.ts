@@ -5,6 +5,9 @@ type Opened = typeof import('./opened.ts')
 
 export const NOT_LOADED = 'This could not be loaded. Check the connection to the server that this page came from.'
 
+/** For an action whose code has not arrived. Choosing the action again fetches it again. */
+export const reportNotLoaded = (): void => plainToast(NOT_LOADED)
+
 /**
  * Returns the code of controls that open on a click; null until it has loaded. It loads when `isWanted`, unless the
  * dialogs have already loaded it.
@@ -15,7 +18,7 @@ export function useOpened(isWanted: boolean, close: () => void): Opened | null {
     if (!isWanted || there !== null) return
     import('./opened.ts').then(setThere, () => {
       close()
-      plainToast(NOT_LOADED)
+      reportNotLoaded()
     })
   }, [isWanted, there, close])
   return there

@@ -1,9 +1,10 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { useProgress, isComplete } from '../../stores/index.ts'
 import { useNextLesson } from '../course/use-path.ts'
 import { useUnfinished } from '../course/use-unfinished.ts'
+import { lazyPart } from '../design/lazy.tsx'
 
-const UnfinishedList = lazy(() => import('./UnfinishedList.tsx'))
+const UnfinishedList = lazyPart(() => import('./UnfinishedList.tsx'))
 
 /** [U114] The learner's unfinished work. `besidesNext`: the page already shows the lesson that Continue opens. */
 export function Unfinished({ besidesNext }: { besidesNext: boolean }) {

@@ -1,5 +1,5 @@
 import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
@@ -17,9 +17,10 @@ import { anchorOf, useIsShown } from '../workbench/introduced-controls.ts'
 import { ChecksPassed } from './ChecksPassed.tsx'
 import { ControlsSwitch } from './ControlsSwitch.tsx'
 import { RunControls } from '../workbench/RunControls.tsx'
+import { lazyPart } from '../design/lazy.tsx'
 import styles from '../workbench/Header.module.css'
 
-const ProjectHeader = lazy(() => import('../playground/ProjectHeader.tsx'))
+const ProjectHeader = lazyPart(() => import('../playground/ProjectHeader.tsx'))
 
 export function LessonHeader() {
   const lesson = useLesson()

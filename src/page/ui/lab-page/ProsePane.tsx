@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { FOLDER_LINK_ID, useLesson, useLessonStores, type Sheet } from '../../stores/index.ts'
 import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
 import { SittingPane } from '../sitting/lazy-sitting.ts'
@@ -10,12 +10,13 @@ import { Prose } from '../lesson/Prose.tsx'
 import { useReadingPlace } from '../lesson/reading-place.ts'
 import { ReportLink } from '../lesson/ReportLink.tsx'
 import { SitBar } from '../lesson/SitBar.tsx'
+import { lazyPart } from '../design/lazy.tsx'
 import styles from '../workbench/Pane.module.css'
 
 /** Most learners never open a folder of their own. */
-const FolderProse = lazy(async () => ({ default: (await import('./FolderProse.tsx')).FolderProse }))
-const MilestoneFiles = lazy(() => import('../lesson/MilestoneFiles.tsx'))
-const ProjectPane = lazy(() => import('../playground/ProjectPane.tsx'))
+const FolderProse = lazyPart(async () => ({ default: (await import('./FolderProse.tsx')).FolderProse }))
+const MilestoneFiles = lazyPart(() => import('../lesson/MilestoneFiles.tsx'))
+const ProjectPane = lazyPart(() => import('../playground/ProjectPane.tsx'))
 
 export function ProsePane() {
   return useLessonStores().sitting === undefined ? (

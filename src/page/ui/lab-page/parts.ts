@@ -1,12 +1,12 @@
-import { lazy } from 'react'
 import { PlaceButton } from '../places/PlaceButton.tsx'
 import { DeployButton } from '../sitting/lazy-sitting.ts'
 import type { WorkbenchParts } from '../workbench/parts.ts'
 import { Debugger, PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
 import { Notices } from './notices/Notices.tsx'
 import { SheetFoot, ProsePane } from './ProsePane.tsx'
+import { lazyDialog, lazyPart } from '../design/lazy.tsx'
 
-const NameDialog = lazy(async () => ({ default: (await import('./commands/overlays.ts')).NameDialog }))
+const NameDialog = lazyDialog(async () => ({ default: (await import('./commands/overlays.ts')).NameDialog }))
 
 export const PARTS: WorkbenchParts = {
   Text: ProsePane,
@@ -16,8 +16,8 @@ export const PARTS: WorkbenchParts = {
   PanelDeck,
   TimeBar,
   Debugger,
-  FailureBar: lazy(() => import('../panels/checks/FailureBar.tsx')),
-  Comparison: lazy(() => import('../lesson/Comparison.tsx')),
+  FailureBar: lazyPart(() => import('../panels/checks/FailureBar.tsx')),
+  Comparison: lazyPart(() => import('../lesson/Comparison.tsx')),
   NameDialog,
   RuntimeButton: PlaceButton,
   DeployButton,

@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { filterUndecided } from '../../../contract/check-outcome.ts'
 import {
   describeEarlyFailures,
@@ -18,11 +18,11 @@ import { afterIdleWork } from '../common/idle.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
 import { anchorOf, useIsOwnLesson, useIsShown } from '../workbench/introduced-controls.ts'
-import { lazyOptional } from '../common/lazy-optional.ts'
 import { usePassed } from './use-passed.ts'
+import { lazyOptional, lazyPart } from '../design/lazy.tsx'
 import styles from './CheckBar.module.css'
 
-const Passed = lazy(() => import('./Passed.tsx'))
+const Passed = lazyPart(() => import('./Passed.tsx'))
 const StepBar = lazyOptional(async () => {
   await afterIdleWork()
   return import('./StepBar.tsx')

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { lazy, Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { getFileText, type Files } from '../../../contract/files.ts'
 import { listLocated } from '../../../contract/location.ts'
 import { codingSteps } from '../../../course/diff/coding-steps.ts'
@@ -12,9 +12,10 @@ import { editorActions } from '../editor/actions.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
 import { findNeededLine } from './needed-line.ts'
+import { lazyPart } from '../design/lazy.tsx'
 import styles from './Comparison.module.css'
 
-const DiffView = lazy(() => import('../editor/DiffView.tsx'))
+const DiffView = lazyPart(() => import('../editor/DiffView.tsx'))
 
 /** [U72] [U80] The last step of help. It stands below the editor, so that the learner's own code stays in view. */
 export default function Comparison() {

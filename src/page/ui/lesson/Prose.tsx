@@ -1,6 +1,5 @@
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
-import { lazyOptional } from '../common/lazy-optional.ts'
 import { replayEarlyClick } from './early-clicks.ts'
 import { closableToast } from '../design/Toast.tsx'
 import { findArmedFaultId, useArmedFaults } from '../workbench/active-faults.ts'
@@ -11,10 +10,12 @@ import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
 import { followStep } from '../workbench/layout-mode.ts'
+import { reportNotLoaded } from '../design/index.ts'
+import { lazyOptional } from '../design/lazy.tsx'
 
-const StepTicks = lazyOptional(() => import('./StepTicks.tsx'), 'The steps’ buttons did not load.')
+const StepTicks = lazyOptional(() => import('./StepTicks.tsx'), 'The steps’ buttons')
 const ShowCodeButtons = lazyOptional(() => import('./ShowCodeButtons.tsx'))
-const Predictions = lazyOptional(() => import('./Predictions.tsx'), 'The lesson’s predictions did not load.')
+const Predictions = lazyOptional(() => import('./Predictions.tsx'), 'The lesson’s predictions')
 
 let closeWarning = (): void => {}
 
@@ -51,8 +52,9 @@ export function Prose() {
     // Only the first answer to a question counts. The click has not opened it yet.
     const wrong = event.target.closest('.callout:not(:has(> .choice[open])) > .choice:not([data-right]) > summary')
     if (wrong !== null)
-      void import('./missed-questions.ts').then(({ recordMissedQuestion }) =>
-        recordMissedQuestion(app, lesson.id, wrong),
+      void import('./missed-questions.ts').then(
+        ({ recordMissedQuestion }) => recordMissedQuestion(app, lesson.id, wrong),
+        reportNotLoaded,
       )
     const link = event.target.closest('a')
     const { predict, choice } = link?.dataset ?? {}

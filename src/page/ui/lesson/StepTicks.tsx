@@ -2,11 +2,11 @@ import { Suspense, useEffect, useState, type RefObject } from 'react'
 import { useLesson } from '../../stores/index.ts'
 import { findCurrentStep } from '../../stores/passed-steps.ts'
 import { whenIdle } from '../common/idle.ts'
-import { lazyOptional } from '../common/lazy-optional.ts'
 import { useDoneSteps } from './use-done-steps.ts'
+import { lazyOptional } from '../design/lazy.tsx'
 
 /** It reads the run from its beginning, so it misses nothing by loading late. */
-const StepFollower = lazyOptional(() => import('./StepFollower.tsx'), 'The steps’ buttons did not load.')
+const StepFollower = lazyOptional(() => import('./StepFollower.tsx'), 'The steps’ buttons')
 
 /** Ticks the exercises that are done, and marks the current one. The text was made at build time, so this changes its elements directly. */
 export default function StepTicks({ text }: { text: RefObject<HTMLElement | null> }) {

@@ -1,7 +1,8 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { Guard } from '../design/Guard.tsx'
+import { renewableLazy } from '../design/renewable-lazy.tsx'
 
-const OfflineMark = lazy(() => import('./OfflineMark.tsx'))
+const OfflineMark = renewableLazy(() => import('./OfflineMark.tsx'))
 
 /** [U18] Without a service worker nothing is available offline, so a first visit does not load the code that looks. */
 const IfControlled = ({ part }: { part: string }) => navigator.serviceWorker?.controller && <OfflineMark part={part} />

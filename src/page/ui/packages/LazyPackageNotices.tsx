@@ -1,8 +1,9 @@
-import { lazy, Suspense, type ReactNode } from 'react'
+import { Suspense, type ReactNode } from 'react'
 import { NOT_IN_COURSE } from '../../../contract/packages.ts'
 import { useLessonStores, useRun } from '../../stores/index.ts'
+import { lazyPart } from '../design/lazy.tsx'
 
-const PackageNotices = lazy(() => import('./PackageNotices.tsx'))
+const PackageNotices = lazyPart(() => import('./PackageNotices.tsx'))
 
 /** Loads the notices about packages where there can be any. `children` are shown while there is none. */
 export function LazyPackageNotices({ children }: { children?: ReactNode }) {

@@ -1,14 +1,15 @@
-import { lazy, Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
+import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
 import { NOT_IN_COURSE, type Installation, type PackageProblem } from '../../../contract/packages.ts'
 import { useLessonStores, useRun, useUi, isLive } from '../../stores/index.ts'
 import type { PackagePrompt, PackagesStore } from '../../stores/packages.ts'
 import { Button, InlineCode, plainToast } from '../design/index.ts'
 import { Notice } from '../workbench/Notice.tsx'
+import { lazyDialog } from '../design/lazy.tsx'
 import notices from '../workbench/Notices.module.css'
 import styles from './Packages.module.css'
 
-const AvailableDialog = lazy(() => import('./AvailableDialog.tsx'))
+const AvailableDialog = lazyDialog(() => import('./AvailableDialog.tsx'))
 const listOf = (names: readonly string[]): string => new Intl.ListFormat('en-GB').format(names)
 
 /** In a project, the question before a package is installed, and what came of it. In a lesson, why none can be. */

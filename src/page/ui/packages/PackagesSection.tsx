@@ -1,13 +1,14 @@
-import { Fragment, lazy, Suspense, useId, useState, type FormEvent } from 'react'
+import { Fragment, Suspense, useId, useState, type FormEvent } from 'react'
 import { useStore } from 'zustand/react'
 import type { ListedPackage } from '../../../contract/packages.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
 import type { PackagesStore } from '../../stores/packages.ts'
 import { Button, InlineCode } from '../design/index.ts'
+import { lazyDialog } from '../design/lazy.tsx'
 import styles from './Packages.module.css'
 
-const AvailableDialog = lazy(() => import('./AvailableDialog.tsx'))
+const AvailableDialog = lazyDialog(() => import('./AvailableDialog.tsx'))
 
 /** The Python packages of each service of a project, and a field that adds one. */
 export function PackagesSection() {

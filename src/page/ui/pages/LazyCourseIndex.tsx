@@ -1,4 +1,5 @@
-import { lazy, Suspense, useState, type ComponentType } from 'react'
+import { Suspense, useState, type ComponentType } from 'react'
+import { renewableLazy } from '../design/renewable-lazy.tsx'
 
 let loaded: ComponentType | null = null
 
@@ -8,7 +9,7 @@ export async function loadCourseIndex(): Promise<{ default: ComponentType }> {
   return { default: loaded }
 }
 
-const Loading = lazy(loadCourseIndex)
+const Loading = renewableLazy(loadCourseIndex)
 
 export function LazyCourseIndex() {
   // React would keep the fallback of a lazy component for 300 ms, even if its code is there.

@@ -1,5 +1,4 @@
-import { lazy, Suspense, useEffect, type ReactNode } from 'react'
-import { lazyOptional } from '../common/lazy-optional.ts'
+import { Suspense, useEffect, type ReactNode } from 'react'
 import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
 import { watchAttention } from '../common/detect-unattended.ts'
 import { useNoteWork } from '../backup/use-note-work.ts'
@@ -15,12 +14,10 @@ import { PARTS } from '../lab-page/parts.ts'
 import { useMetControls } from '../workbench/introduced-controls.ts'
 import type { WorkbenchParts } from '../workbench/parts.ts'
 import { Workbench } from '../workbench/Workbench.tsx'
+import { lazyOptional, lazyPart } from '../design/lazy.tsx'
 
-const SharedBanner = lazy(() => import('../share/SharedBanner.tsx'))
-const Introductions = lazyOptional(
-  () => import('../lab-page/introductions/Introductions.tsx'),
-  'Some controls did not load.',
-)
+const SharedBanner = lazyPart(() => import('../share/SharedBanner.tsx'))
+const Introductions = lazyOptional(() => import('../lab-page/introductions/Introductions.tsx'), 'Some controls')
 
 interface LessonPageProps {
   /** Says whose run this is, in place of the banner's own words. */

@@ -1,5 +1,5 @@
 import { Download, PencilLine, Share2 } from 'lucide-react'
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { useStore } from 'zustand/react'
 import type { OpenProject } from '../../stores/index.ts'
@@ -7,11 +7,12 @@ import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, IconButton } from '../design/index.ts'
 import { useIsPhone } from '../common/use-media-query.ts'
 import { useTitle } from '../common/use-title.ts'
+import { lazyDialog } from '../design/lazy.tsx'
 import header from '../workbench/Header.module.css'
 import styles from './ProjectHeader.module.css'
 
-const RenameDialog = lazy(() => import('./RenameDialog.tsx'))
-const ShareDialog = lazy(() => import('../share/ShareDialog.tsx'))
+const RenameDialog = lazyDialog(() => import('./RenameDialog.tsx'))
+const ShareDialog = lazyDialog(() => import('../share/ShareDialog.tsx'))
 
 /** The project's name in the header, and what can be done with the project as a whole. */
 export default function ProjectHeader({ project }: { project: OpenProject }) {

@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { Route, Switch, useLocation } from 'wouter'
 import { useAppStores } from '../../stores/index.ts'
 import { LessonSkeleton } from '../pages/LessonSkeleton.tsx'
@@ -19,10 +19,11 @@ import { SignInPage } from './SignIn.tsx'
 import { ReplayPage } from './teach/ReplayPage.tsx'
 import { TeachPage } from './teach/TeachPage.tsx'
 import { useAccount } from './use-school.ts'
+import { renewableLazy } from '../design/renewable-lazy.tsx'
 
 /** These bring the labs with them. */
-const DefencePage = lazy(() => import('./defences/DefencePage.tsx'))
-const AppealPage = lazy(() => import('./defences/AppealPage.tsx'))
+const DefencePage = renewableLazy(() => import('./defences/DefencePage.tsx'))
+const AppealPage = renewableLazy(() => import('./defences/AppealPage.tsx'))
 
 /** The pages under /school. A static site has none. */
 export default function SchoolPages() {

@@ -1,5 +1,5 @@
 import { GitFork } from 'lucide-react'
-import { lazy, Suspense, useState, type ReactNode } from 'react'
+import { Suspense, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
 import { FOLDER_LINK_ID, useLesson, useRun, type ReplayStatus, type SharedRunView } from '../../stores/index.ts'
@@ -8,9 +8,10 @@ import { withSeconds } from '../../../views/reducers/units.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, classes, Mark, toast, type Meaning } from '../design/index.ts'
 import { replayStatusText } from './replay-text.ts'
+import { lazyDialog } from '../design/lazy.tsx'
 import styles from './Share.module.css'
 
-const TakeOverDialog = lazy(() => import('./TakeOverDialog.tsx'))
+const TakeOverDialog = lazyDialog(() => import('./TakeOverDialog.tsx'))
 
 interface Props {
   shared: SharedRunView

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { useAppStores, useLesson } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
@@ -7,9 +7,10 @@ import bar from '../lesson/CheckBar.module.css'
 import { warningsOf } from './hand-in-warnings.ts'
 import { SaveButton } from './SaveButton.tsx'
 import { useSitting } from './use-sitting.ts'
+import { lazyPart } from '../design/lazy.tsx'
 import styles from '../scoring/sitting.module.css'
 
-const ToSchool = lazy(() => import('../school/learner/HandIn.tsx'))
+const ToSchool = lazyPart(() => import('../school/learner/HandIn.tsx'))
 
 export function HandInBar() {
   const isOver = useSitting(({ result, record }) => (record.day === undefined ? record.handedIn : result) !== null)

@@ -1,4 +1,4 @@
-import { lazy, useCallback, useEffect, useState } from 'react'
+import { useCallback, useEffect, useState } from 'react'
 import { CloudOff, Compass } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { Lesson } from '../../../contract/lesson.ts'
@@ -10,8 +10,9 @@ import { Message } from '../pages/Message.tsx'
 import { Opened } from '../pages/Opened.tsx'
 import { Conditions } from '../scoring/Conditions.tsx'
 import { LastSitting, ReplaceDialog, StoredSitting } from './LastSitting.tsx'
+import { renewableLazy } from '../design/renewable-lazy.tsx'
 
-const ExamPage = lazy(() => import('../school/exams/ExamPage.tsx'))
+const ExamPage = renewableLazy(() => import('../school/exams/ExamPage.tsx'))
 
 const TODAY = 'The incident of the day'
 

@@ -1,5 +1,5 @@
-import { lazy } from 'react'
+import { lazyPart } from '../design/lazy.tsx'
 
 /** Most lessons are no sittings, so none of this is in a lesson's own code. */
-export const SittingPane = lazy(async () => ({ default: (await import('./SittingPane.tsx')).SittingPane }))
-export const DeployButton = lazy(async () => ({ default: (await import('./DeployButton.tsx')).DeployButton }))
+export const SittingPane = lazyPart(async () => ({ default: (await import('./SittingPane.tsx')).SittingPane }))
+export const DeployButton = lazyPart(async () => ({ default: (await import('./DeployButton.tsx')).DeployButton }))

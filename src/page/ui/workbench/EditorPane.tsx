@@ -1,9 +1,10 @@
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { hasFailed, useChecks, useLessonStores, useUi, useWorkspace } from '../../stores/index.ts'
 import type { EditorHandle } from '../editor/editor.ts'
 import { CodeEditor } from '../editor/CodeEditor.tsx'
 import { SidebarButtons, WithSidebar } from './files/Sidebar.tsx'
 import { useIsPhone } from '../common/use-media-query.ts'
+import { Guarded } from '../design/Guarded.tsx'
 import { EditorStatus } from './EditorStatus.tsx'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { FileTabs } from './FileTabs.tsx'
@@ -14,12 +15,19 @@ import { Split } from './Split.tsx'
 import bar from './EditorBar.module.css'
 import styles from './Pane.module.css'
 import { useParts } from './parts.ts'
+import { lazyPart } from '../design/lazy.tsx'
 
-const FileBeside = lazy(() => import('./FileBeside.tsx'))
-const NotCounted = lazy(() => import('./NotCounted.tsx'))
+const FileBeside = lazyPart(() => import('./FileBeside.tsx'))
+const NotCounted = lazyPart(() => import('./NotCounted.tsx'))
 
 /** `withFailure`: the Checks panel is out of view, so the last failure is shown here. */
-export function EditorPane({ withNotices = true, withFailure = true }) {
+export const EditorPane = (props: { withNotices?: boolean; withFailure?: boolean }) => (
+  <Guarded title="The editor">
+    <Code {...props} />
+  </Guarded>
+)
+
+function Code({ withNotices = true, withFailure = true }) {
   const { Comparison, Debugger, FailureBar, Notices, RuntimeButton } = useParts()
   const isDebugging = useUi((ui) => ui.debugging !== null)
   const { sitting, lesson } = useLessonStores()

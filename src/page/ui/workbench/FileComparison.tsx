@@ -1,10 +1,11 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { isSameContent, type FileContent } from '../../../contract/files.ts'
 import { Skeleton } from '../design/index.ts'
 import { describeBinary } from '../editor/binary.ts'
+import { lazyPart } from '../design/lazy.tsx'
 import styles from './FileComparison.module.css'
 
-const DiffView = lazy(() => import('../editor/DiffView.tsx'))
+const DiffView = lazyPart(() => import('../editor/DiffView.tsx'))
 
 /** Shows the learner's file beside another version; `whose` names that version, such as "The solution’s". */
 export function FileComparison({

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { ChevronDown, Pencil, X } from 'lucide-react'
 import { useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { useCommand } from './commands/use-command.ts'
-import { classes, IconButton, Menu, NOT_LOADED, plainToast, type MenuEntry } from '../design/index.ts'
+import { classes, IconButton, Menu, reportNotLoaded, type MenuEntry } from '../design/index.ts'
 import { useIsShown } from './introduced-controls.ts'
 import { useHasSolution } from './SolutionButton.tsx'
 import styles from './FileTabs.module.css'
@@ -87,7 +87,7 @@ function FilesMenu() {
     setEntries(null)
     import('./files-menu.tsx').then(
       ({ filesMenu }) => setEntries(filesMenu(stores, hasSolution, command)),
-      () => plainToast(NOT_LOADED),
+      reportNotLoaded,
     )
   }
   return (

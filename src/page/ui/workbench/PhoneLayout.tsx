@@ -12,6 +12,7 @@ import {
 } from '../../stores/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { classes } from '../design/index.ts'
+import { Guarded } from '../design/Guarded.tsx'
 import { EditorPane } from './EditorPane.tsx'
 import { useIsShown } from './introduced-controls.ts'
 import styles from './PhoneLayout.module.css'
@@ -48,7 +49,9 @@ export function PhoneLayout() {
     <main className={styles.layout}>
       <div ref={sheets} className={styles.sheets}>
         <div className={styles.sheet} tabIndex={-1} hidden={sheet !== 'prose'}>
-          <Text />
+          <Guarded title="The text">
+            <Text />
+          </Guarded>
         </div>
         {sheet === 'code' && (
           <div className={classes(styles.sheet, styles.over)} tabIndex={-1}>

@@ -2,6 +2,7 @@ import { useCallback, useEffect } from 'react'
 import { useAppStores, useLessonStores, useSettings } from '../../stores/index.ts'
 import { FoldablePane } from './FoldablePane.tsx'
 import { isTextFolded, RAIL_WIDTH } from './layout.ts'
+import { Guarded } from '../design/Guarded.tsx'
 import { useParts } from './parts.ts'
 import type { Side } from './Split.tsx'
 
@@ -24,7 +25,9 @@ export function useTextSide(): Side {
   )
   const text = (
     <FoldablePane isFolded={isFolded} rail={{ title: 'Lesson text', onOpen: () => foldText(false) }}>
-      <Text />
+      <Guarded title="The text">
+        <Text />
+      </Guarded>
     </FoldablePane>
   )
   return { id: 'prose', content: text, minSize: 200, foldedSize: RAIL_WIDTH, isFolded, onFold: () => foldText(true) }

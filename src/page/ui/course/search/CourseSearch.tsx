@@ -1,26 +1,27 @@
 import { Search } from 'lucide-react'
-import { lazy, Suspense, useCallback, useEffect, useState } from 'react'
+import { Suspense, useCallback, useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useAppStores } from '../../../stores/index.ts'
 import { navigationCommands } from './course-commands.ts'
 import { discardTyping, bufferTyping } from '../../common/early-input.ts'
+import { lazyDialog } from '../../design/lazy.tsx'
 import styles from '../CourseHeader.module.css'
 
-const CommandPalette = lazy(async () => ({ default: (await import('./CommandPalette.tsx')).CommandPalette }))
+const CommandPalette = lazyDialog(async () => ({ default: (await import('./CommandPalette.tsx')).CommandPalette }))
 
 /** The palette of all pages except lessons. It loads when first used. */
 export function CourseSearch() {
   const app = useAppStores()
   const [, navigate] = useLocation()
-  const [state, setState] = useState<'unused' | 'open' | 'closed'>('unused')
+  const [isOpen, setOpen] = useState(false)
   const open = useCallback(() => {
     // Text typed while the palette loads belongs to it.
     bufferTyping('palette')
-    setState('open')
+    setOpen(true)
   }, [])
   const close = () => {
     discardTyping()
-    setState('closed')
+    setOpen(false)
   }
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
@@ -38,13 +39,9 @@ export function CourseSearch() {
         <span>Search</span>
         <kbd>{/Mac|iPhone|iPad/.test(navigator.platform) ? '⌘' : 'Ctrl'} K</kbd>
       </button>
-      {state !== 'unused' && (
+      {isOpen && (
         <Suspense>
-          <CommandPalette
-            isOpen={state === 'open'}
-            onClose={close}
-            commands={() => navigationCommands(app, navigate)}
-          />
+          <CommandPalette isOpen onClose={close} commands={() => navigationCommands(app, navigate)} />
         </Suspense>
       )}
     </>

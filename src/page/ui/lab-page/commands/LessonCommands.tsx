@@ -1,8 +1,10 @@
-import { lazy, Suspense, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
+import { Suspense, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
 import { useAppStores, useLessonStores, useUi } from '../../../stores/index.ts'
 import { askAboutSolution, declineSolution } from '../../../stores/solution-question.ts'
-import { NOT_LOADED, plainToast, closeActionToasts } from '../../design/index.ts'
+import { plainToast, reportNotLoaded, closeActionToasts } from '../../design/index.ts'
+import { FloatingFailure } from '../../design/Failure.tsx'
+import { Guard } from '../../design/Guard.tsx'
 import { whenIdle } from '../../common/idle.ts'
 import { focusNextPane } from '../../workbench/panes.ts'
 import { showStatusMessage } from '../../workbench/status-line.ts'
@@ -11,11 +13,12 @@ import { discardTyping, bufferTyping } from '../../common/early-input.ts'
 import { offerUndo } from '../../workbench/commands/undo.ts'
 import { useKeyListener } from './use-key-listener.ts'
 import { CommandContext } from '../../workbench/commands/use-command.ts'
+import { lazyDialog } from '../../design/lazy.tsx'
 
-const SolutionDialog = lazy(() => import('../../lesson/SolutionDialog.tsx'))
-const VersionsDialog = lazy(() => import('../../versions/VersionsDialog.tsx'))
-const ReportDialog = lazy(() => import('../../help/ReportDialog.tsx'))
-const PlacesDialog = lazy(() => import('../../places/PlacesDialog.tsx'))
+const SolutionDialog = lazyDialog(() => import('../../lesson/SolutionDialog.tsx'))
+const VersionsDialog = lazyDialog(() => import('../../versions/VersionsDialog.tsx'))
+const ReportDialog = lazyDialog(() => import('../../help/ReportDialog.tsx'))
+const PlacesDialog = lazyDialog(() => import('../../places/PlacesDialog.tsx'))
 
 /** The open dialog, if any. */
 type Overlay =
@@ -64,18 +67,23 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       restoreLastPassing: () =>
         void import('../../versions/restore.ts')
           .then(({ restoreLastPassing }) => restoreLastPassing(stores, plainToast))
-          .catch(() => plainToast(NOT_LOADED)),
+          .catch(reportNotLoaded),
       openReport: () => setOverlay('report'),
       openPlaces: () => setOverlay('places'),
       confirmReset: (what) => setOverlay(`reset-${what}`),
       nameFile: (how) => setOverlay(`name-${how}`),
-      download: () => void import('../../workbench/download.ts').then(({ downloadProject }) => downloadProject(stores)),
+      download: () =>
+        void import('../../workbench/download.ts').then(
+          ({ downloadProject }) => downloadProject(stores),
+          reportNotLoaded,
+        ),
       openCopy: () =>
         void import('../../playground/open-copy.ts').then(
           ({ openCopy }) => openCopy(app, stores, navigate),
-          () => plainToast(NOT_LOADED),
+          reportNotLoaded,
         ),
-      share: () => void import('../../share/copy-link.ts').then(({ copyLink }) => copyLink(stores, setLink)),
+      share: () =>
+        void import('../../share/copy-link.ts').then(({ copyLink }) => copyLink(stores, setLink), reportNotLoaded),
       goTo: navigate,
       nextPane: focusNextPane,
       tell: plainToast,
@@ -113,7 +121,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
     <CommandContext value={runCommand}>
       {children}
       {there !== null && (
-        <>
+        <Guard of={overlay} instead={(failed) => <FloatingFailure {...failed} title="The dialog" onClose={giveUp} />}>
           <there.CommandPalette isOpen={overlay === 'palette'} onClose={close} commands={inPalette} />
           <there.KeyHelp isOpen={overlay === 'keys'} onClose={close} commands={commands} />
           <there.ResetDialog
@@ -126,7 +134,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
           />
           <there.SolutionQuestion />
           <there.LinkDialog link={link} onClose={() => setLink('')} />
-        </>
+        </Guard>
       )}
       {overlay === 'solution' && (
         <Suspense>
@@ -164,7 +172,7 @@ function useOverlays(isWanted: boolean, close: () => void) {
       void import('./overlays.ts').then(setThere, () => {
         if (!isWanted) return
         close()
-        plainToast(NOT_LOADED)
+        reportNotLoaded()
       })
     if (!isWanted) return whenIdle(load, 3000)
     load()

@@ -1,11 +1,12 @@
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { FolderConflict, LessonStores, OpenFolder } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { Notice } from '../../workbench/Notice.tsx'
+import { lazyDialog } from '../../design/lazy.tsx'
 
-const ConflictDialog = lazy(() => import('./ConflictDialog.tsx'))
+const ConflictDialog = lazyDialog(() => import('./ConflictDialog.tsx'))
 
 /** Asks which version to keep of the files that were changed both here and in the open folder. */
 export default function ConflictNotice({

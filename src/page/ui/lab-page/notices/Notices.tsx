@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { computeFileEdits } from '../../../../contract/files.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
 import { useLessonStores, useRun, useUi, useWorkspace, isLive } from '../../../stores/index.ts'
@@ -8,12 +8,13 @@ import { Button, InlineCode } from '../../design/index.ts'
 import { LazyPackageNotices } from '../../packages/LazyPackageNotices.tsx'
 import { SelfTestLink } from '../../self-test/SelfTestLink.tsx'
 import { Notice } from '../../workbench/Notice.tsx'
+import { lazyPart } from '../../design/lazy.tsx'
 import styles from '../../workbench/Notices.module.css'
 
-const WentBack = lazy(async () => ({ default: (await import('./WentBack.tsx')).WentBack }))
-const ClusterNotices = lazy(() => import('./ClusterNotices.tsx'))
-const RunsElsewhere = lazy(() => import('./RunsElsewhere.tsx'))
-const WorkspaceNotices = lazy(() => import('./WorkspaceNotices.tsx'))
+const WentBack = lazyPart(async () => ({ default: (await import('./WentBack.tsx')).WentBack }))
+const ClusterNotices = lazyPart(() => import('./ClusterNotices.tsx'))
+const RunsElsewhere = lazyPart(() => import('./RunsElsewhere.tsx'))
+const WorkspaceNotices = lazyPart(() => import('./WorkspaceNotices.tsx'))
 
 /** Marks the element that contains the notices. */
 export const NOTICES_ATTRIBUTE = 'data-notices'

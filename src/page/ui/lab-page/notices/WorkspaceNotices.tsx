@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from 'react'
+import { Suspense, useState } from 'react'
 import { computeFileEdits } from '../../../../contract/files.ts'
 import { HOSTED_LESSON_ID, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
 import { Button, classes, InlineCode } from '../../design/index.ts'
@@ -6,9 +6,10 @@ import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Notice } from '../../workbench/Notice.tsx'
 import styles from '../../workbench/Notices.module.css'
 import { findLabFile } from '../../../../contract/lab.ts'
+import { lazyDialog, lazyPart } from '../../design/lazy.tsx'
 
-const ConflictNotice = lazy(() => import('./ConflictNotice.tsx'))
-const CorrectionsDialog = lazy(() => import('./CorrectionsDialog.tsx'))
+const ConflictNotice = lazyPart(() => import('./ConflictNotice.tsx'))
+const CorrectionsDialog = lazyDialog(() => import('./CorrectionsDialog.tsx'))
 
 /** Whether the open folder has no lab yet. */
 const useHasNoLabYet = (): boolean => {

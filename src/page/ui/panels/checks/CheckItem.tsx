@@ -12,7 +12,7 @@ import {
   type CheckUnderWay,
 } from '../../../stores/index.ts'
 import { countText, exchanges } from '../../../../views/reducers/index.ts'
-import { Button, InlineCode, Mark } from '../../design/index.ts'
+import { Button, InlineCode, Mark, reportNotLoaded } from '../../design/index.ts'
 import { ExceptionNote } from '../http/ExceptionNote.tsx'
 import { wholeView } from '../../workbench/time/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
@@ -197,7 +197,10 @@ function AskAssistant({ summary }: { summary: CheckSummary }) {
       size="sm"
       icon={<MessageCircleQuestion aria-hidden />}
       onPress={() =>
-        void import('../../help/copy-question.ts').then(({ copyQuestion }) => copyQuestion(summary, stores))
+        void import('../../help/copy-question.ts').then(
+          ({ copyQuestion }) => copyQuestion(summary, stores),
+          reportNotLoaded,
+        )
       }
     >
       Copy for your assistant

@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import { afterIdleWork } from '../../common/idle.ts'
-import { lazyOptional } from '../../common/lazy-optional.ts'
 import type { MapContent } from './map-content.ts'
+import { lazyOptional } from '../../design/lazy.tsx'
 
 /** [U18] The table repeats what the map's buttons say, so it waits for the editor, and may fail to load. */
 const MapTable = lazyOptional(async () => {

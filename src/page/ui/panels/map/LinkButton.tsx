@@ -1,13 +1,14 @@
-import { lazy, memo, Suspense, useCallback, useRef, useState } from 'react'
+import { memo, Suspense, useCallback, useRef, useState } from 'react'
 import { shareText } from '../../../../views/reducers/index.ts'
 import { classes, Popup } from '../../design/index.ts'
 import type { LabStatus } from '../../workbench/time/moment.ts'
 import { FaultBadge } from './FaultBadge.tsx'
 import { endsText, linkText, trafficText, type MapLink } from './map-content.ts'
 import type { Route } from './curves.ts'
+import { lazyPart } from '../../design/lazy.tsx'
 import styles from './ServiceMap.module.css'
 
-const LinkActions = lazy(() => import('./LinkActions.tsx'))
+const LinkActions = lazyPart(() => import('./LinkActions.tsx'))
 
 /**
  * A link's label. It is also the button for injecting and clearing its faults, which opens from anywhere on the line,

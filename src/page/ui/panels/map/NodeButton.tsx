@@ -1,5 +1,5 @@
 import { Boxes, BrainCircuit, Database, Globe, Laptop, Server, SquareFunction } from 'lucide-react'
-import { lazy, memo, Suspense, useCallback, useRef, useState } from 'react'
+import { memo, Suspense, useCallback, useRef, useState } from 'react'
 import { useLessonStores } from '../../../stores/index.ts'
 import { classes, Mark, Popup } from '../../design/index.ts'
 import type { LabStatus } from '../../workbench/time/moment.ts'
@@ -9,9 +9,10 @@ import { FaultBadge } from './FaultBadge.tsx'
 import { Fleet, fleetText } from './Fleet.tsx'
 import { CLIENT, isDatabase, runsModels, type MapNode } from './map-content.ts'
 import { Pods } from './Pods.tsx'
+import { lazyPart } from '../../design/lazy.tsx'
 import styles from './ServiceMap.module.css'
 
-const NodeActions = lazy(() => import('./NodeActions.tsx'))
+const NodeActions = lazyPart(() => import('./NodeActions.tsx'))
 
 const styleOf = (box: Box) => ({
   left: box.x - box.width / 2,

@@ -5,7 +5,6 @@ import { Panel } from '../../design/index.ts'
 import { InTurn } from '../../workbench/time/InTurn.tsx'
 import { useLabStatus, useMoment, useView, useWholeView } from '../../workbench/time/moment.ts'
 import { useSize } from '../parts/use-size.ts'
-import { lazyOptional } from '../../common/lazy-optional.ts'
 import { Caption } from './Caption.tsx'
 import { LinkButton } from './LinkButton.tsx'
 import { LinkLine } from './LinkLine.tsx'
@@ -16,6 +15,7 @@ import { computeMapHeight, createStableLayout, type Room } from './stable-layout
 import styles from './ServiceMap.module.css'
 import { Viewport } from './Viewport.tsx'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
+import { lazyOptional } from '../../design/lazy.tsx'
 
 /** Only a lab that runs needs them (U18), and the map can do without. */
 const Dots = lazyOptional(() => import('./Dots.tsx'))

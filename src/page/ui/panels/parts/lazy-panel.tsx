@@ -1,5 +1,6 @@
-import { lazy, Suspense, useState, type ComponentType } from 'react'
+import { Suspense, useState, type ComponentType } from 'react'
 import { Skeleton } from '../../design/index.ts'
+import { renewableLazy } from '../../design/renewable-lazy.tsx'
 
 interface LaterPanel<Props> {
   Panel: ComponentType<Props>
@@ -17,7 +18,7 @@ export function lazyPanel<Props extends object = object>(
 ): LaterPanel<Props> {
   let ready: ComponentType<Props> | null = null
   const fetch = async (): Promise<ComponentType<Props>> => (ready = await load())
-  const Loaded: ComponentType<Props> = lazy(async () => ({ default: await fetch() }))
+  const Loaded: ComponentType<Props> = renewableLazy(async () => ({ default: await fetch() }))
   return {
     Panel: function Later(props) {
       // It stays the same component while it is shown, so that it keeps its state.

@@ -1,5 +1,5 @@
 import { Copy, GitCompareArrows, ScrollText, Workflow, X } from 'lucide-react'
-import { lazy, Suspense, useRef, useState } from 'react'
+import { Suspense, useRef, useState } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
@@ -11,8 +11,9 @@ import styles from './TracesPanel.module.css'
 import { resultWord, whatText } from './span-text.ts'
 import { Why } from './Why.tsx'
 import { DebugButton } from '../parts/DebugButton.tsx'
+import { lazyPart } from '../../design/lazy.tsx'
 
-const Sequence = lazy(() => import('./Sequence.tsx'))
+const Sequence = lazyPart(() => import('./Sequence.tsx'))
 
 /** Details of the selected request, and the actions on it. `beside`: the request with which it is compared. */
 export function Details({

@@ -1,5 +1,5 @@
 import { Send } from 'lucide-react'
-import { lazy, Suspense, useCallback, useEffect, useRef, useState } from 'react'
+import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import type { OwnSubmission } from '../../../../contract/school-learner.ts'
 import { isComplete, useAppStores, useLesson, useLessonStores, useUi } from '../../../stores/index.ts'
 import { Button, IconButton, plainToast, toast } from '../../design/index.ts'
@@ -10,10 +10,11 @@ import { pointsText } from './grade-text.ts'
 import { useHandIn, useLastStep } from './use-hand-in.ts'
 import { useIsOwnLesson, useStanding, useStandings } from './use-standings.ts'
 import { useSubmissions } from './use-submissions.ts'
+import { lazyDialog } from '../../design/lazy.tsx'
 import styles from './learner.module.css'
 
-const HandInDialog = lazy(async () => ({ default: (await import('./HandInDialog.tsx')).HandInDialog }))
-const SignInDialog = lazy(async () => ({ default: (await import('./HandInDialog.tsx')).SignInDialog }))
+const HandInDialog = lazyDialog(async () => ({ default: (await import('./HandInDialog.tsx')).HandInDialog }))
+const SignInDialog = lazyDialog(async () => ({ default: (await import('./HandInDialog.tsx')).SignInDialog }))
 
 const NO_GRADE = 'Check gives no grade'
 

@@ -1,18 +1,19 @@
-import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react'
+import { Suspense, useEffect, useState, type ReactNode } from 'react'
 import { FilePlus, FolderTree, Search } from 'lucide-react'
 import { canEdit, useLessonStores, useSettings, useUi, useWorkspace } from '../../../stores/index.ts'
 import type { SidebarView } from '../../../stores/ui.ts'
 import { useCommand } from '../commands/use-command.ts'
-import { classes, Guard, IconButton, NOT_LOADED } from '../../design/index.ts'
+import { classes, IconButton } from '../../design/index.ts'
 import { loadEditor } from '../../editor/load.ts'
 import { nextTask, whenIdle } from '../../common/idle.ts'
 import { useIsPhone, useIsTablet } from '../../common/use-media-query.ts'
 import { anchorOf, useIsShown } from '../introduced-controls.ts'
 import { isLargeProject, sidebarView } from './sidebar-view.ts'
+import { lazyPart } from '../../design/lazy.tsx'
 import styles from './Sidebar.module.css'
 
 /** The views wait for the text and the buttons to load, and let the editor's request go first. */
-const SidebarViews = lazy(() =>
+const SidebarViews = lazyPart<{ view: SidebarView | null }>(() =>
   new Promise<void>((resolve) => void whenIdle(resolve, 500))
     // The editor's own idle callback may run later than this one. The editor reports a failure itself.
     .then(() => void loadEditor().catch(() => {}))
@@ -86,9 +87,7 @@ export function WithSidebar({ children }: { children: ReactNode }) {
   return (
     <div className={styles.split}>
       <div className={classes(styles.sidebar, view !== null && styles[covers ? 'cover' : view])} hidden={view === null}>
-        <Guard instead={() => <p role="alert">{NOT_LOADED}</p>}>
-          <Suspense>{wasOpened && <SidebarViews view={view} />}</Suspense>
-        </Guard>
+        <Suspense>{wasOpened && <SidebarViews view={view} />}</Suspense>
       </div>
       <div className={styles.code} inert={covers}>
         {children}
