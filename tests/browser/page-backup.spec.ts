@@ -132,10 +132,15 @@ test('[K17] an answer that does not fit into the storage gets a warning, and is 
     }
   })
   await page.locator(`${QUESTION} summary`).first().click()
-  await expect(page.getByText('Your answer was not saved')).toBeVisible()
-  await page.getByRole('button', { name: 'Back up your work' }).click()
+  await expect(page.getByText('Your progress is not stored')).toBeVisible()
+  await page.getByRole('link', { name: 'Back up your work' }).click()
   await expect(section(page)).toContainText('full or blocked')
   expect(readProgress(await download(page, section(page))).answers).toHaveLength(1)
+  await page.evaluate(() => localStorage.removeItem('filler'))
+  await expect(page.getByText('Your progress is not stored')).toBeHidden({ timeout: 15_000 })
+  await page.reload()
+  await openLesson(page, LESSON)
+  await expect(page.locator(`${QUESTION}[open]`)).toHaveCount(1)
 })
 
 test('[K17] in a frame of another site, a bar offers a backup once there is work', async ({ page, baseURL }) => {

@@ -27,9 +27,10 @@ import {
   localFolderJournal,
   localSettings,
   createSittingStorage,
+  createSolvedPuzzles,
 } from '../stores/persist/local.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
-import { readJson } from '../stores/persist/storage.ts'
+import { createPatientStorage } from '../stores/persist/patient-storage.ts'
 import {
   createStores,
   pageTimers,
@@ -166,6 +167,8 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
         })
   }
   let projects: ProjectStorage | undefined
+  const local = createPatientStorage(pageTimers)
+  const solvedPuzzles = createSolvedPuzzles(owner, local)
   const ports: StorePorts = {
     runtime,
     host: host === null ? undefined : new URL(host).host,
@@ -198,14 +201,16 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     links: () => import('./run-links.ts'),
     drafts: database.drafts,
     progress: database.progress,
-    journal: createLocalJournal(owner, place),
+    // A refused journal needs no warning: the draft follows it at once, and has its own.
+    journal: createLocalJournal(owner, place, createPatientStorage(pageTimers)),
     folders: folderPicker(window, newId),
     folderJournal: localFolderJournal,
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
     requestsInReadme: async (text) => (await import('../../course/lesson/readme.ts')).extractReadmeRequests(text),
     settings: localSettings,
-    sittings: createSittingStorage(owner),
-    answers: createAnswerStorage(owner),
+    sittings: createSittingStorage(owner, local),
+    answers: createAnswerStorage(owner, local),
+    solvedPuzzles,
     checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
     versionStorage: async () => (await import('../stores/persist/version-database.ts')).openVersionDatabase(owner),
     projects: async () =>
@@ -232,14 +237,14 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     { title, summary, audience, cards, loadLesson: loadOwn, loadGlossary, loadTexts },
     ports,
   )
+  stores.lacksRoom = local.isWaiting
   stores.dailyReview = async () => (await import('./daily-review.ts')).openDailyReview(stores, ports)
   stores.defences = async () => (await import('./defence/open.ts')).openDefences(stores, ports)
   if (puzzles) {
-    const key = `faultline:puzzles${owner === '' ? '' : `:${owner}`}`
     stores.puzzles = {
       ...puzzles,
-      countSolved: () => [readJson(key) ?? []].flat().length,
-      open: async () => (await import('./puzzles.ts')).openPuzzles(cards, ports, key),
+      countSolved: () => solvedPuzzles.read().length,
+      open: async () => (await import('./puzzles.ts')).openPuzzles(cards, ports),
     }
   }
   stores.authoring = async () => (await import('./authoring.tsx')).authoringPages(stores, ports)

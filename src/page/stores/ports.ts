@@ -108,6 +108,8 @@ export interface StorePorts {
   sittings: SittingStorage
   /** Without it, the answers are forgotten. */
   answers?: AnswerStorage
+  /** Without it, a backup has no puzzles. */
+  solvedPuzzles?: SolvedPuzzles
   /** Where sittings keep their checkpoints. Loaded when first used. */
   checkpoints?(): Promise<CheckpointStorage>
   /** Where lessons keep the files of each Check. Loaded when first used. */
@@ -320,5 +322,13 @@ export interface AnswerStorage {
 /** Synchronous, because a tab may be killed at any moment. `write` returns false if the browser refuses. */
 export interface SittingStorage {
   read(name: string): unknown
-  write(name: string, value: unknown): boolean
+  /** `waits`: a refused value can still be read in this tab, and is stored once the browser has room. */
+  write(name: string, value: unknown, waits?: boolean): boolean
+}
+
+/** The ids of the solved puzzles. They are apart from progress, because a visitor has not begun the course. */
+export interface SolvedPuzzles {
+  read(): string[]
+  /** Returns false if the browser refuses. */
+  add(ids: readonly string[]): boolean
 }

@@ -26,6 +26,8 @@ export interface ProgressFile {
   sittings: BackedUpSitting[]
   incidents: Incident[]
   studyDays: string[]
+  /** The ids of the solved puzzles. */
+  puzzles: string[]
   answers: { lessonId: string; answers: string[] }[]
   variants: { lessonId: string; variant: number }[]
   settings: Partial<Settings>
@@ -60,7 +62,7 @@ const lessonId = text.check(z.regex(/^[^:]+\/[^:]+$/, 'is not the id of a lesson
 const versionSchema = z.object({
   at: count.check(z.maximum(8.64e15)),
   edits: fileEditsSchema,
-  outcome: z.enum(['passed', 'failed', 'unchecked', 'replaced']),
+  outcome: z.enum(['passed', 'failed', 'unchecked', 'replaced', 'backup']),
   passed: count,
   total: count,
 } satisfies Record<keyof Version, unknown>)
@@ -88,6 +90,7 @@ const contentSchema = z.object({
   sittings: listOf(sittingSchema),
   incidents: listOf(incidentSchema),
   studyDays: listOf(z.iso.date()),
+  puzzles: listOf(text),
   answers: listOf(z.object({ lessonId, answers: z.array(text) })),
   variants: listOf(z.object({ lessonId, variant: z.int().check(z.minimum(0)) })),
   settings: z._default(z.partial(settingsSchema), {}),

@@ -6,6 +6,7 @@ import { backUpSettings, restoreSettings } from './backup/settings.ts'
 import { backUpSitting, getSittingName, restoreSitting } from './backup/sittings.ts'
 import { TODAY } from './sitting/saved-sitting.ts'
 import type { RestoreResult } from './backup/types.ts'
+import { keepAsVersion, restoreVersions } from './backup/versions.ts'
 import type { LessonCard } from './contract.ts'
 import { toDraftId } from './playground/ids.ts'
 import type { Projects } from './playground/types.ts'
@@ -15,8 +16,6 @@ import type { ProgressStore } from './progress.ts'
 import type { SettingsStore } from './settings.ts'
 import { readIncidents, recordIncident } from './sitting/incident-history.ts'
 import { addStudyDays, readStudyDays } from './study-days.ts'
-import { mergeVersions } from './versions/merge.ts'
-import type { Version } from './versions/types.ts'
 
 interface App {
   cards: readonly LessonCard[]
@@ -54,6 +53,7 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
     sittings: sittings.filter((sitting) => sitting !== null),
     incidents: readIncidents(ports.sittings),
     studyDays: readStudyDays(ports.sittings),
+    puzzles: ports.solvedPuzzles?.read() ?? [],
     answers: lessons.flatMap((lessonId) => {
       const answers = ports.answers?.read(lessonId) ?? []
       return answers.length === 0 ? [] : [{ lessonId, answers }]
@@ -86,7 +86,7 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   const results = lessons.filter((one) => differsFrom(app.progress.getState().byLesson, one)).length
   const restored: RestoreResult = {
     ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0, studyDays: 0 },
-    ...{ versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
+    ...{ puzzles: 0, versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
     unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
     hasSettings: restoreSettings(file.settings, app.settings),
   }
@@ -105,17 +105,13 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   if (lessons.length > 0 && app.progress.getState().problem !== '') restored.problem = STORAGE_FULL_MESSAGE
   // The passed work of a sitting is its record, which no editor opens.
   const edited = lessons.filter(({ lessonId }) => !app.cards.some(({ id, isSitting }) => isSitting && id === lessonId))
+  await each(file.versions, async (versions) => {
+    if (await restoreVersions(versions, ports)) restored.versions.push(versions.lessonId)
+  })
   await each([...drafts, ...draftsFromPassedWork(edited, drafts)], async (draft) => {
     const outcome = await restoreDraft(draft, ports)
+    if (outcome === 'kept') await keepAsVersion(draft, ports)
     if (outcome !== 'same') (outcome === 'kept' ? restored.kept : restored.files).push(draft.lessonId)
-  })
-  await each(file.versions, async ({ lessonId, versions }) => {
-    let before: readonly Version[] = []
-    const storage = await ports.versionStorage()
-    const after = await storage
-      .update(lessonId, (own) => mergeVersions((before = own), versions))
-      .catch(() => Promise.reject(new Error(STORAGE_FULL_MESSAGE)))
-    if (after.some((version) => !before.includes(version))) restored.versions.push(lessonId)
   })
   await each(file.projects, async (one) => restoreProject(one, await app.projects(), await ports.links(), restored))
   await each(file.sittings, async (sitting) => {
@@ -133,6 +129,9 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   const daysBefore = readStudyDays(ports.sittings).length
   if (!addStudyDays(ports.sittings, file.studyDays)) restored.problem = STORAGE_FULL_MESSAGE
   restored.studyDays = readStudyDays(ports.sittings).length - daysBefore
+  const solved = new Set(ports.solvedPuzzles?.read())
+  restored.puzzles = new Set(file.puzzles.filter((id) => !solved.has(id))).size
+  if (restored.puzzles > 0 && !ports.solvedPuzzles?.add(file.puzzles)) restored.problem = STORAGE_FULL_MESSAGE
   await each(file.answers, ({ lessonId, answers }) => {
     const own = ports.answers?.read(lessonId) ?? []
     if (answers.every((answer) => own.includes(answer))) return

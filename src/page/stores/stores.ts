@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PuzzleOffer } from '../../contract/review.ts'
 import { isForClass, type Audience } from '../../contract/lesson.ts'
@@ -73,6 +74,8 @@ export interface AppStores {
   progress: ProgressStore
   unfinished: UnfinishedStore
   answers: AnswerStorage | null
+  /** Whether answers, puzzles or days of study wait for room in the browser. The composition root adds it. */
+  lacksRoom?: StoreApi<boolean>
   /** Write and restore a backup of all the learner's work. `warn` is told why a part of it could not be read. */
   saveProgress(warn?: (problem: string) => void): Promise<string>
   loadProgress(text: string): Promise<RestoreResult>

@@ -15,7 +15,7 @@ export const readStudyDays = (storage: SittingStorage): string[] =>
 /** Returns false if the browser has refused to store them. */
 export function addStudyDays(storage: SittingStorage, days: readonly string[]): boolean {
   const own = readStudyDays(storage)
-  return days.every((day) => own.includes(day)) || storage.write(NAME, [...new Set([...own, ...days])].sort())
+  return days.every((day) => own.includes(day)) || storage.write(NAME, [...new Set([...own, ...days])].sort(), true)
 }
 
 /** [D30] Notes each day on which the learner gets a result or does an exercise. A restored result is not study. */

@@ -5,6 +5,7 @@ import { useAppStores } from '../stores/index.ts'
 import { computerBusy } from '../stores/computer-busy.ts'
 import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
 import { memoryShortage } from '../stores/persist/out-of-memory.ts'
+import { NotStoredBar } from './backup/NotStoredBar.tsx'
 import { Button } from './design/Button.tsx'
 import { isPageOutdated } from './common/page-version.ts'
 import { TopBar } from './common/TopBar.tsx'
@@ -25,6 +26,7 @@ export function TopBars() {
   return (
     <div ref={reserveHeight}>
       <Updated />
+      {!isEmbedded && <NotStoredBar />}
       {isBusy && (
         <TopBar
           label="Busy"

@@ -7,6 +7,7 @@ import { createStores, type StorePorts } from '../../../src/page/stores/index.ts
 import type { StorageRisk } from '../../../src/page/stores/persist/durability.ts'
 import { readProgress } from '../../../src/page/stores/progress-file.ts'
 import { KeptSitting, type Clock } from '../../../src/page/stores/sitting/saved-sitting.ts'
+import { MAX_VERSIONS } from '../../../src/page/stores/versions/merge.ts'
 import { backupText } from '../../../src/page/ui/backup/backup-text.ts'
 import { restoredText } from '../../../src/page/ui/backup/restored-text.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
@@ -20,6 +21,7 @@ function open(risk: StorageRisk = 'best-effort') {
   const browser = fakeBrowser()
   const state = { now: Date.UTC(2026, 11, 20), asked: 0, log: undefined as unknown }
   const [answers, variants] = [new Map<string, readonly string[]>(), new Map<string, number>()]
+  const puzzles = new Set<string>()
   const backups: BackupStorage = {
     names: () => [...browser.sittings.keys()].filter((name) => !name.includes(':')),
     variants: { read: (id) => variants.get(id), write: (id, variant) => void variants.set(id, variant) },
@@ -31,6 +33,7 @@ function open(risk: StorageRisk = 'best-effort') {
     ...browser.tab().ports,
     now: () => state.now,
     backups: async () => backups,
+    solvedPuzzles: { read: () => [...puzzles], add: (ids) => ids.every((id) => puzzles.add(id)) },
     answers: { read: (id) => [...(answers.get(id) ?? [])], write: (id, given) => Boolean(answers.set(id, given)) },
   }
   const app = createStores({ cards: [lesson], loadLesson: async () => lesson }, ports)
@@ -55,6 +58,7 @@ async function withEverything() {
   here.ports.sittings.write('incidents', [{ day: '2026-12-19', passed: true }])
   here.answers.set(lesson.id, ['0 open Yes'])
   here.variants.set(lesson.id, 2)
+  here.ports.solvedPuzzles!.add(['lost-update'])
   here.app.settings.setState({ name: 'Learner One', reading: { [lesson.id]: [3, 4] } })
   here.app.settings.setState({ hosts: ['http://localhost:4180/token'], typed: ['export TOKEN=secret'] })
   return here
@@ -69,6 +73,7 @@ describe('[K18] a backup', () => {
       'Restored 1 project: “Shop”.',
       expect.stringContaining('Restored your unfinished sitting of “part/exam”.'),
       'Restored 1 incident of the day.',
+      'Restored 1 solved puzzle.',
       'Restored your answers in 1 lesson.',
       'Restored the settings that you had not changed in this browser.',
     ])
@@ -78,6 +83,7 @@ describe('[K18] a backup', () => {
       projects: [{ files: FILES, lesson: lesson.id }],
       sittings: [{ clock: { seen: 1000 }, draft: { edits: { 'a.py': 'not deployed' } } }],
       variants: [{ variant: 2 }],
+      puzzles: ['lost-update'],
       settings: { name: 'Learner One' },
     })
     expect(await other.restore(text)).toEqual(NOTHING_NEW)
@@ -136,13 +142,36 @@ describe('[K19] restoring', () => {
     other.variants.set(lesson.id, 0)
     other.app.settings.setState({ name: 'Learner Two', reading: { 'a/b': [1, 1] } })
     const said = (await other.restore(await (await withEverything()).app.saveProgress())).join('\n')
-    expect(said).toMatch(/Skipped the files for .*Skipped the answers for/s)
+    expect(said).toMatch(/Kept this browser’s files for .*Skipped the answers for/s)
     expect(readProgress(await other.app.saveProgress())).toMatchObject({
       drafts: [{ edits: { 'a.py': 'mine' } }],
       answers: [{ answers: ['1 open No'] }],
       variants: [{ variant: 0 }],
       settings: { name: 'Learner Two', reading: { 'a/b': [1, 1], [lesson.id]: [3, 4] } },
     })
+  })
+
+  it('[U100] loses neither side’s files, versions, results or puzzles', async () => {
+    const [one, other] = [open(), open()]
+    for (const [here, name, from] of [
+      [one, 'theirs', 100],
+      [other, 'mine', 0],
+    ] as const) {
+      const checked = (i: number) => ({ at: from + i, edits: { 'a.py': `${name} ${i}` }, passed: 0, total: 1 })
+      const versions = Array.from({ length: MAX_VERSIONS }, (_, i) => ({ ...checked(i), outcome: 'failed' as const }))
+      here.browser.versions.stored.set(lesson.id, versions)
+      here.type(lesson.id, name)
+      here.ports.solvedPuzzles!.add([name])
+      await here.app.progress.getState().tick(lesson.id, name)
+    }
+    const text = await one.app.saveProgress()
+    await other.restore(text)
+    await other.restore(text)
+    const { drafts, versions, puzzles, lessons } = readProgress(await other.app.saveProgress())
+    expect(drafts).toMatchObject([{ edits: { 'a.py': 'mine' } }])
+    expect(versions[0]!.versions[0]).toMatchObject({ outcome: 'backup', edits: { 'a.py': 'theirs' } })
+    expect(versions[0]!.versions).toHaveLength(2 * MAX_VERSIONS + 1)
+    expect([puzzles, lessons[0]!.steps!.toSorted()]).toEqual(Array(2).fill(['mine', 'theirs']))
   })
 
   type Sitting = [Partial<SittingRecord>, Partial<Clock>]

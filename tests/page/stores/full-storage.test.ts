@@ -1,6 +1,18 @@
-import { expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { createStores } from '../../../src/page/stores/index.ts'
+import {
+  createAnswerStorage,
+  createLocalJournal,
+  createSittingStorage,
+  createSolvedPuzzles,
+} from '../../../src/page/stores/persist/local.ts'
+import { createPatientStorage } from '../../../src/page/stores/persist/patient-storage.ts'
+import { readIncidents, recordIncident } from '../../../src/page/stores/sitting/incident-history.ts'
+import { addStudyDays, readStudyDays } from '../../../src/page/stores/study-days.ts'
+import { fakeWebStorage } from './fake-web-storage.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
+
+afterEach(() => void vi.unstubAllGlobals())
 
 const result = (points: number) => ({ lessonId: lesson.id, passed: [], total: 3, points, pointsMax: 3 })
 
@@ -74,4 +86,49 @@ it('[U98] stores a refused version later', async () => {
   await wait()
   expect(browser.versions.stored.get(lesson.id)).toMatchObject([{ edits: { 'orders/main.py': 'mine' } }])
   expect(versions.getState().problem).toBe('')
+})
+
+function fullLocalStorage() {
+  const room = { isFull: true }
+  vi.stubGlobal('window', { localStorage: fakeWebStorage(room) })
+  const { timers } = fakeBrowser().tab()
+  return { room, timers, local: createPatientStorage(timers) }
+}
+
+it('[U98] stores answers, puzzles, incidents and days of study later, and says so until then', () => {
+  const { room, timers, local } = fullLocalStorage()
+  const incident = { day: '2026-12-20', passed: true }
+  createAnswerStorage('', local).write(lesson.id, ['Yes'])
+  createSolvedPuzzles('', local).add(['first'])
+  createSolvedPuzzles('', local).add(['second'])
+  recordIncident(createSittingStorage('', local), incident)
+  addStudyDays(createSittingStorage('', local), [incident.day])
+  timers.pass(5000)
+  expect(local.isWaiting.getState()).toBe(true)
+  room.isFull = false
+  timers.pass(5000)
+  expect(local.isWaiting.getState()).toBe(false)
+  const sittings = createSittingStorage()
+  expect([createAnswerStorage().read(lesson.id), createSolvedPuzzles().read()]).toEqual([['Yes'], ['first', 'second']])
+  expect([readIncidents(sittings), readStudyDays(sittings)]).toEqual([[incident], [incident.day]])
+})
+
+it('[U98] lets no refused value replace what another tab has stored since', () => {
+  const { room, timers, local } = fullLocalStorage()
+  createAnswerStorage('', local).write(lesson.id, ['earlier'])
+  room.isFull = false
+  createAnswerStorage().write(lesson.id, ['later'])
+  timers.pass(5000)
+  expect(createAnswerStorage().read(lesson.id)).toEqual(['later'])
+})
+
+it('[U98] keeps edits that no storage takes, when the learner leaves the lesson and returns', async () => {
+  fullLocalStorage()
+  const { browser, ports, app } = openPage()
+  ports.journal = createLocalJournal()
+  browser.drafts.save = () => Promise.reject(new DOMException('full', 'QuotaExceededError'))
+  const first = await app.openLesson(lesson)
+  first.workspace.getState().edit('orders/main.py', 'mine')
+  await first.dispose()
+  expect((await app.openLesson(lesson)).workspace.getState().files['orders/main.py']).toBe('mine')
 })

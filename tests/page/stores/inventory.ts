@@ -9,6 +9,7 @@ const IN_BACKUP = [
   'faultline:journal',
   'faultline:sitting', // records, clocks, the history of incidents and the days of study
   'faultline:answers',
+  'faultline:puzzles',
   'faultline:variant',
   'faultline:settings',
 ]
@@ -27,7 +28,6 @@ const NOT_IN_BACKUP: Record<string, string> = {
   'faultline:school-session': 'a secret: it signs its holder in',
   'faultline:school-class': 'the class in which this browser last worked; the next launch chooses it again',
   'faultline:class-lessons': 'a cache: the lists of a school’s classes, for when it cannot be reached',
-  'faultline:puzzles': 'ticks on the list of puzzles, which are no part of the course and earn nothing',
   'faultline:backups': 'when this browser last made a backup',
   'faultline:out-of-memory': 'a fact about this browser',
   'faultline:running-tab': 'removed when the tab closes',
@@ -41,7 +41,6 @@ export const WRITERS: Record<string, string[]> = {
   'page/app/lms/open.ts': [],
   'page/app/lms/visit.ts': [],
   'page/app/offline/worker.ts': [],
-  'page/app/puzzles.ts': [],
   'page/app/school/open.ts': [],
   // What this browser has exchanged with the school.
   'page/app/school/work.ts': [],

@@ -18,7 +18,7 @@ export interface RestoreResult {
   results: number
   /** Lessons whose files were restored. */
   files: string[]
-  /** Lessons whose files the learner had changed differently in this browser. These files were kept. */
+  /** Lessons whose files the learner had changed differently in this browser. The backup's became a version. */
   kept: string[]
   /** Lessons that have gained versions of their files. */
   versions: string[]
@@ -30,6 +30,7 @@ export interface RestoreResult {
   sittings: { name: string; outcome: SittingOutcome }[]
   incidents: number
   studyDays: number
+  puzzles: number
   answers: string[]
   /** Lessons whose questions the learner had answered differently in this browser. */
   keptAnswers: string[]

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
-import type { AnswerStorage, SettingsStorage, SittingStorage } from '../ports.ts'
-import { tryWebStorage, readJson, SETTINGS_KEY } from './storage.ts'
+import type { AnswerStorage, SettingsStorage, SittingStorage, SolvedPuzzles } from '../ports.ts'
+import { createPatientStorage } from './patient-storage.ts'
+import { tryWebStorage, readJson, SETTINGS_KEY, writeJson } from './storage.ts'
 import type { Draft, FolderJournal, Journal, JournalContent, Step, UnwrittenEdits, VariantStorage } from './types.ts'
 
 const tabs = { open: z.array(z.string()), active: z.string() }
@@ -24,48 +25,44 @@ const stepSchema: z.ZodMiniType<Step> = z.object({
 const journalledSchema: z.ZodMiniType<JournalContent> = z.union([z.array(stepSchema), draftSchema])
 
 /** `owner` and `place` as for the database. */
-export function createLocalJournal(owner = '', place = ''): Journal {
+export function createLocalJournal(owner = '', place = '', storage = createPatientStorage()): Journal {
   const keyOf = (lessonId: string): string => `faultline:journal:${owner === '' ? '' : `${owner}:`}${lessonId}`
   return {
-    write: (lessonId, steps) =>
-      void tryWebStorage((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(steps))),
+    write: (lessonId, steps) => void storage.write(keyOf(lessonId), steps),
     read(lessonId) {
       // The last edits from before the course had a journal of its own. Steps that do not follow the stored draft are
       // ignored.
       const parsed = journalledSchema.safeParse(
-        readJson(keyOf(lessonId)) ?? (owner === place ? readJson(`faultline:journal:${lessonId}`) : undefined),
+        storage.read(keyOf(lessonId)) ?? (owner === place ? readJson(`faultline:journal:${lessonId}`) : undefined),
       )
       return parsed.success ? parsed.data : null
     },
-    clear: (lessonId) => void tryWebStorage((storage) => storage.removeItem(keyOf(lessonId))),
+    clear: (lessonId) => storage.remove(keyOf(lessonId)),
   }
 }
 
-export function createSittingStorage(owner = ''): SittingStorage {
+export function createSittingStorage(owner = '', storage = createPatientStorage()): SittingStorage {
   const keyOf = (name: string): string => `faultline:sitting:${owner === '' ? '' : `${owner}:`}${name}`
   return {
-    read: (name) => readJson(keyOf(name)),
-    write: (name, value) =>
-      tryWebStorage((storage) => storage.setItem(keyOf(name), JSON.stringify(value)) ?? true) ?? false,
+    read: (name) => storage.read(keyOf(name)),
+    write: (name, value, waits = false) => (waits ? storage.write : writeJson)(keyOf(name), value),
   }
 }
 
 const answersSchema = z.array(z.string())
 
-export function createAnswerStorage(owner = ''): AnswerStorage {
+export function createAnswerStorage(owner = '', storage = createPatientStorage()): AnswerStorage {
   const keyOf = (lessonId: string): string => `faultline:answers:${owner === '' ? '' : `${owner}:`}${lessonId}`
-  /** Answers that the browser has refused to store. They last as long as the tab, and a backup includes them. */
-  const refused = new Map<string, string[]>()
   return {
-    read: (lessonId) => refused.get(lessonId) ?? answersSchema.safeParse(readJson(keyOf(lessonId))).data ?? [],
-    write(lessonId, answers) {
-      const isStored =
-        tryWebStorage((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(answers)) ?? true) ?? false
-      if (isStored) refused.delete(lessonId)
-      else refused.set(lessonId, [...answers])
-      return isStored
-    },
+    read: (lessonId) => answersSchema.safeParse(storage.read(keyOf(lessonId))).data ?? [],
+    write: (lessonId, answers) => storage.write(keyOf(lessonId), [...answers]),
   }
+}
+
+export function createSolvedPuzzles(owner = '', storage = createPatientStorage()): SolvedPuzzles {
+  const key = `faultline:puzzles${owner === '' ? '' : `:${owner}`}`
+  const read = () => [storage.read(key)].flat().filter((id) => typeof id === 'string')
+  return { read, add: (ids) => storage.write(key, [...new Set([...read(), ...ids])]) }
 }
 
 export function createVariantStorage(owner = ''): VariantStorage {
@@ -83,8 +80,7 @@ const unwrittenSchema: z.ZodMiniType<UnwrittenEdits> = z.record(
 )
 
 export const localFolderJournal: FolderJournal = {
-  write: (folderId, unwritten) =>
-    void tryWebStorage((storage) => storage.setItem(folderKey(folderId), JSON.stringify(unwritten))),
+  write: (folderId, unwritten) => void writeJson(folderKey(folderId), unwritten),
   read(folderId) {
     const parsed = unwrittenSchema.safeParse(readJson(folderKey(folderId)))
     return parsed.success ? parsed.data : null
@@ -95,5 +91,5 @@ export const localFolderJournal: FolderJournal = {
 /** index.html reads the theme from here before the first paint. */
 export const localSettings: SettingsStorage = {
   read: () => readJson(SETTINGS_KEY),
-  write: (value) => void tryWebStorage((storage) => storage.setItem(SETTINGS_KEY, JSON.stringify(value))),
+  write: (value) => void writeJson(SETTINGS_KEY, value),
 }

@@ -21,3 +21,7 @@ export function readJson(key: string): unknown {
     return undefined
   }
 }
+
+/** Returns false if the browser refuses. */
+export const writeJson = (key: string, value: unknown): boolean =>
+  tryWebStorage((storage) => storage.setItem(key, JSON.stringify(value)) ?? true) ?? false

@@ -3,6 +3,7 @@ import type { CourseReviews } from '../../../contract/review.ts'
 import { applyHunks } from '../../../course/diff/apply-diff.ts'
 import { listPuzzles, type ListedPuzzle } from '../../../course/review/list-puzzles.ts'
 import type { Lesson, LessonCard } from '../contract.ts'
+import type { SolvedPuzzles } from '../ports.ts'
 import { openBench, type Bench, type BenchPorts } from './bench.ts'
 
 export interface Puzzles {
@@ -22,27 +23,11 @@ interface Course {
   loadLesson(id: string): Promise<Lesson>
 }
 
-/** The ids of the solved puzzles. They are apart from progress, because a visitor has not begun the course. */
-interface SolvedStorage {
-  read(): unknown
-  write(ids: string[]): void
-}
-
-export function createPuzzles(course: Course, storage: SolvedStorage, ports: BenchPorts): Puzzles {
-  /** For a browser that stores nothing. */
-  const solvedHere = new Set<string>()
-  const listSolved = (): string[] => {
-    const stored = storage.read()
-    const ids = Array.isArray(stored) ? stored.filter((id): id is string => typeof id === 'string') : []
-    return [...new Set([...ids, ...solvedHere])]
-  }
+export function createPuzzles(course: Course, solved: SolvedPuzzles, ports: BenchPorts): Puzzles {
   return {
     all: listPuzzles(course.reviews).filter(({ lessonId }) => course.cards.some(({ id }) => id === lessonId)),
-    isSolved: (id) => listSolved().includes(id),
-    markSolved(id) {
-      solvedHere.add(id)
-      storage.write(listSolved())
-    },
+    isSolved: (id) => solved.read().includes(id),
+    markSolved: (id) => void solved.add([id]),
     async openBench({ lessonId, review, puzzle: { moves, judge } }) {
       const lesson = await course.loadLesson(lessonId)
       const files = applyHunks({ ...buildStarterFiles(lesson), ...lesson.solution }, review.hunks)

@@ -20,5 +20,5 @@ export function readIncidents(storage: SittingStorage): Incident[] {
 export function recordIncident(storage: SittingStorage, incident: Incident): void {
   const earlier = readIncidents(storage)
   if (earlier.some(({ day, passed }) => day === incident.day && passed)) return
-  storage.write(NAME, [incident, ...earlier.filter(({ day }) => day !== incident.day)])
+  storage.write(NAME, [incident, ...earlier.filter(({ day }) => day !== incident.day)], true)
 }

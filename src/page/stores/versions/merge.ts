@@ -9,12 +9,16 @@ export const MAX_VERSIONS = 30
  * the oldest go, but never the last one that passed.
  */
 export function mergeVersions(added: readonly Version[], stored: readonly Version[]): Version[] {
-  const all = [...added, ...stored]
-    .sort((a, b) => b.at - a.at)
-    .filter((one, i, sorted) => sorted.findIndex((other) => isRepeat(one, other)) === i)
+  const all = joinVersions(added, stored)
   const passing = all.findIndex(({ outcome }) => outcome === 'passed')
   return passing < MAX_VERSIONS ? all.slice(0, MAX_VERSIONS) : [...all.slice(0, MAX_VERSIONS - 1), all[passing]!]
 }
+
+/** The same without a limit. */
+export const joinVersions = (added: readonly Version[], stored: readonly Version[]): Version[] =>
+  [...added, ...stored]
+    .sort((a, b) => b.at - a.at)
+    .filter((one, i, sorted) => sorted.findIndex((other) => isRepeat(one, other)) === i)
 
 const isRepeat = (a: Version, b: Version): boolean =>
   a.outcome === b.outcome && a.passed === b.passed && a.total === b.total && hasSameEdits(a.edits, b.edits)

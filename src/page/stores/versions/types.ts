@@ -6,8 +6,11 @@ export interface Version {
   at: number
   /** As in a draft: the differences from the lesson's own files. */
   edits: FileEdits
-  /** `unchecked`: the checks could not run. `replaced`: the learner restored another version over these files. */
-  outcome: 'passed' | 'failed' | 'unchecked' | 'replaced'
+  /**
+   * `unchecked`: the checks could not run. `replaced`: the learner restored another version over these files. `backup`:
+   * a backup had these files, and this browser had others.
+   */
+  outcome: 'passed' | 'failed' | 'unchecked' | 'replaced' | 'backup'
   /** The number of checks that passed, and of all checks. Both are 0 without a verdict. */
   passed: number
   total: number

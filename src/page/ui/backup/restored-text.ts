@@ -30,13 +30,18 @@ export function restoredText(restored: RestoreResult, cards: readonly LessonCard
   const titleOf = (id: string) =>
     id === 'today' ? 'The incident of the day' : (cards.find((card) => card.id === id)?.title ?? id)
   const lessons = (ids: readonly string[]) => quoted(ids.map(titleOf))
+  // Only the lessons of the course show their versions.
+  const inVersions = kept.filter((id) => cards.some((card) => card.id === id))
+  const skipped = kept.filter((id) => !inVersions.includes(id))
   const sentences = [
     problem !== '' && `Some of the backup could not be restored. ${problem}`,
     damaged.length > 0 && `Skipped damaged parts of the file: ${listed(damaged, '; ')}.`,
     results > 0 && `Loaded the results of ${plural(results, 'lesson')}, and kept any better ones in this browser.`,
     files.length > 0 && `Restored your files for ${lessons(files)}.`,
-    kept.length > 0 &&
-      `Skipped the files for ${lessons(kept)}, which you have changed in this browser. ` +
+    inVersions.length > 0 &&
+      `Kept this browser’s files for ${lessons(inVersions)}. The backup’s are among each lesson’s versions.`,
+    skipped.length > 0 &&
+      `Skipped the files for ${lessons(skipped)}, which you have changed in this browser. ` +
         'To use the backup’s, reset all the lesson’s files, then restore again.',
     restored.versions.length > 0 && `Restored the checked versions of ${plural(restored.versions.length, 'lesson')}.`,
     projects.length > 0 && `Restored ${plural(projects.length, 'project')}: ${quoted(projects)}.`,
@@ -46,6 +51,7 @@ export function restoredText(restored: RestoreResult, cards: readonly LessonCard
     ...restored.sittings.map(({ name, outcome }) => SITTINGS[outcome](lessons([name]))),
     incidents > 0 && `Restored ${plural(incidents, 'incident')} of the day.`,
     restored.studyDays > 0 && `Restored ${plural(restored.studyDays, 'day')} of study.`,
+    restored.puzzles > 0 && `Restored ${plural(restored.puzzles, 'solved puzzle')}.`,
     answers.length > 0 && `Restored your answers in ${plural(answers.length, 'lesson')}.`,
     keptAnswers.length > 0 &&
       `Skipped the answers for ${lessons(keptAnswers)}: you answered differently in this browser.`,

@@ -29,7 +29,6 @@ export default function ReviewPage() {
   const isAsked = useIsAsked()
   useWatchUnfinished()
   const isLoaded = useProgress((progress) => progress.loaded)
-  const problem = useProgress((progress) => progress.problem)
   /** A new round plans again. */
   const [round, setRound] = useState({ number: 0, isExtra: false })
   const load = useCallback(async () => {
@@ -59,9 +58,6 @@ export default function ReviewPage() {
             )}
           </Loaded>
         )}
-        <p role="alert" className={styles.problem}>
-          {problem}
-        </p>
       </main>
     </>
   )

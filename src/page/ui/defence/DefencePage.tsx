@@ -27,7 +27,6 @@ function OfLesson({ id }: { id: string }) {
   useTitle('Defend your code')
   const { defences } = useAppStores()
   const isLoaded = useProgress((progress) => progress.loaded)
-  const problem = useProgress((progress) => progress.problem)
   const [round, setRound] = useState(0)
   const load = useCallback(async () => ({ defence: await (await defences!()).open(id) }), [defences, id])
   useEffect(
@@ -53,9 +52,6 @@ function OfLesson({ id }: { id: string }) {
             }
           </Loaded>
         )}
-        <p role="alert" className={review.problem}>
-          {problem}
-        </p>
       </main>
     </>
   )

@@ -1,7 +1,6 @@
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
 import { replayEarlyClick } from './early-clicks.ts'
-import { closableToast } from '../design/Toast.tsx'
 import { findArmedFaultId, useArmedFaults } from '../workbench/active-faults.ts'
 import { rememberAnswers } from './answers.ts'
 import { copyCode } from '../common/copy-code.ts'
@@ -17,16 +16,6 @@ const StepTicks = lazyOptional(() => import('./StepTicks.tsx'), 'The steps’ bu
 const ShowCodeButtons = lazyOptional(() => import('./ShowCodeButtons.tsx'))
 const Predictions = lazyOptional(() => import('./Predictions.tsx'), 'The lesson’s predictions')
 
-let closeWarning = (): void => {}
-
-function warnOfLostAnswers(): void {
-  closeWarning()
-  closeWarning = closableToast('Your answer was not saved: this browser’s storage is full or blocked.', 'degraded', {
-    title: 'Back up your work',
-    run: () => location.assign('#/progress'),
-  })
-}
-
 /** The lesson's text, whose links act on the lab. */
 export function Prose() {
   const app = useAppStores()
@@ -38,9 +27,7 @@ export function Prose() {
   // An opened answer makes the text longer, so this runs before the pane restores the reading position.
   useLayoutEffect(() => {
     if (answers === null) return
-    return rememberAnswers(text.current!, answers.read(lesson.id), (now) => {
-      if (!answers.write(lesson.id, now)) warnOfLostAnswers()
-    })
+    return rememberAnswers(text.current!, answers.read(lesson.id), (now) => void answers.write(lesson.id, now))
   }, [answers, lesson])
   useEffect(() => {
     if (text.current !== null) replayEarlyClick(text.current)

@@ -65,7 +65,6 @@ export function Footer({ isGradual }: Props) {
         <a href={NOTICES_FILE} target="_blank">
           Licences
         </a>
-        <ProgressProblem />
       </footer>
     </AfterFrames>
   )
@@ -198,14 +197,5 @@ function OwnFolder() {
         </li>
       </ul>
     </section>
-  )
-}
-
-function ProgressProblem() {
-  const problem = useProgress((progress) => progress.problem)
-  return problem === '' ? null : (
-    <p role="status" className={styles.problem}>
-      {problem}
-    </p>
   )
 }
