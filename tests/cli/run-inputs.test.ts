@@ -1,5 +1,7 @@
+import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readFaultOption, readRequest } from '../../src/cli/input/run-inputs.ts'
+import { readFaultOption, readRequest, withRecordedSetUp } from '../../src/cli/input/run-inputs.ts'
+import { tempFolder } from '../tools/temp.ts'
 
 const read = async (fault: object) => (await readFaultOption(JSON.stringify(fault), 0))[0]
 
@@ -75,4 +77,10 @@ describe('--request', () => {
     expect(() => readRequest(`${url} @soon`, 'r')).toThrow('"@soon" is not a moment')
     expect(() => readRequest(`POST http://orders:8001/ {"a": 1} @2.5`, 'r')).toThrow('"@2.5" is not a moment')
   })
+})
+
+it('[CM6] a replay has the set-up steps of its schedule, unless --before names others', async () => {
+  const schedule = path.join(tempFolder({ 'found.json': '{"before": ["api migrate"]}' }), 'found.json')
+  expect(await withRecordedSetUp({ schedule })).toEqual({ schedule, before: ['api migrate'] })
+  expect(await withRecordedSetUp({ schedule, before: ['api seed'] })).toEqual({ schedule, before: ['api seed'] })
 })
