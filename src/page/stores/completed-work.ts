@@ -1,12 +1,20 @@
 import { computeFileEdits, type Lesson, type Verdict } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
-import type { PassedWork, StorePorts } from './ports.ts'
+import type { LessonProgress, PassedWork, StorePorts } from './ports.ts'
+
+const hasSolution = ({ solution }: Lesson, files: ProjectFiles): boolean =>
+  Object.keys(solution).length > 0 && Object.keys(computeFileEdits(files, { ...files, ...solution })).length === 0
+
+/** [DF10] Whether the learner has passed with their own files, and is now only trying the model solution out. */
+export const isTryingSolution = (lesson: Lesson, files: ProjectFiles, before: LessonProgress | undefined): boolean =>
+  before?.aid === 'none' &&
+  before.work !== undefined &&
+  before.work.edition === lesson.edition &&
+  hasSolution(lesson, files)
 
 /** [A21] Nobody writes a milestone's solution letter for letter by chance, wherever they have found it. */
-export const isCopyOfSolution = ({ milestone, solution }: Lesson, files: ProjectFiles): boolean =>
-  milestone !== undefined &&
-  Object.keys(solution).length > 0 &&
-  Object.keys(computeFileEdits(files, { ...files, ...solution })).length === 0
+export const isCopyOfSolution = (lesson: Lesson, files: ProjectFiles): boolean =>
+  lesson.milestone !== undefined && hasSolution(lesson, files)
 
 /** Records the learner's work when every check has passed. */
 export async function capturePassedWork(

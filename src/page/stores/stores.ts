@@ -27,7 +27,7 @@ import type { PlatformStore } from './learning-platform.ts'
 import type { Projects } from './playground/types.ts'
 import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
-import { capturePassedWork, isCopyOfSolution } from './completed-work.ts'
+import { capturePassedWork, isCopyOfSolution, isTryingSolution } from './completed-work.ts'
 import type { DailyReview } from './review/daily-review.ts'
 import type { Puzzles } from './review/puzzles.ts'
 import type { SchoolClient } from './school/client.ts'
@@ -301,7 +301,9 @@ async function openLesson(
   const files = () => workspace.getState().files
   const onVerdict = (verdict: Verdict, checked: ProjectFiles) => {
     if (isCopyOfSolution(lesson, checked)) void progress.getState().noteSolutionUsed(lesson.id)
-    void progress.getState().record(lesson.id, verdict, () => capturePassedWork(lesson, checked, verdict, ports))
+    const capture = () => capturePassedWork(lesson, checked, verdict, ports)
+    const isTrying = isTryingSolution(lesson, checked, progress.getState().byLesson[lesson.id])
+    void progress.getState().record(lesson.id, verdict, isTrying ? undefined : capture)
     const { school } = ports
     if (school)
       import('./school/report-check-run.ts')

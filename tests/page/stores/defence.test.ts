@@ -41,8 +41,16 @@ function world(most = 5) {
       },
     }) as unknown as DefenceLab
 
-  async function tab(...passes: LessonProgress[]) {
-    const { ports: plain } = browser.tab()
+  let endLast = (): void => {}
+  /** Reloads the page. */
+  function tab(...passes: LessonProgress[]) {
+    endLast()
+    return otherTab(...passes)
+  }
+
+  async function otherTab(...passes: LessonProgress[]) {
+    const { ports: plain, end } = browser.tab()
+    endLast = end
     const write: typeof plain.sittings.write = (name, value) =>
       (lab.hasRoom || value === null) && plain.sittings.write(name, value)
     const now = () => new Date(2027, 0, 4 + time.day, 12).getTime() + time.ms++
@@ -63,7 +71,7 @@ function world(most = 5) {
     const progress = () => app.progress.getState().byLesson[lesson.id]!
     return { app, defences, daily, start, progress, plan: () => daily.plan(async () => true) }
   }
-  return { lab, time, draws, tab }
+  return { browser, lab, time, draws, tab, otherTab }
 }
 
 async function answerAll(state: () => DefenceState, ...answers: Answer[]): Promise<void> {
@@ -171,14 +179,6 @@ describe('[DF15] after a reload, a defence', () => {
     expect((await second.start())().marks).toEqual([])
   })
 
-  it.each([[[]], [[SKIP]]])('cannot be answered again in the earlier tab', async (answers) => {
-    const { tab } = world(1)
-    const earlier = await (await tab(passOf('mine'))).start()
-    await answerAll(await (await tab()).start(), ...answers)
-    await answerAll(earlier, APPROVE)
-    expect(earlier()).toMatchObject({ keeping: 'elsewhere', marks: [] })
-  })
-
   it('does not fall back to an earlier state if the storage was full', async () => {
     const { tab, lab } = world()
     const before = await (await tab(passOf('mine'))).start()
@@ -186,6 +186,51 @@ describe('[DF15] after a reload, a defence', () => {
     await answerAll(before, SKIP)
     expect(before()).toMatchObject({ keeping: 'refused', at: 1 })
     expect((await (await tab()).start())().seed).not.toBe(before().seed)
+  })
+})
+
+describe('[DF15] [DF31] a second tab', () => {
+  it('waits, and goes on with the answers and the draft of the first when it takes over', async () => {
+    const { tab, otherTab } = world()
+    const first = await (await tab(passOf('mine'))).start()
+    const second = await (await otherTab()).start()
+    await answerAll(second, SKIP)
+    await answerAll(first, APPROVE)
+    first().keepDraft(SKIP)
+    expect([first().keeping, second().keeping, second().answers]).toEqual(['kept', 'elsewhere', []])
+    second().takeOver()
+    expect(first().keeping).toBe('elsewhere')
+    expect(second()).toMatchObject({ keeping: 'kept', at: 1, answers: [APPROVE], draft: SKIP })
+  })
+
+  it('that was opened before the first challenge gets the same defence once the first tab leaves', async () => {
+    const { tab, otherTab } = world()
+    const first = (await (await tab(passOf('mine'))).defences.open(lesson.id))!.store.getState
+    first().work()
+    const second = await (await otherTab()).start()
+    first().goOn()
+    await answerAll(first, APPROVE)
+    first().pause()
+    expect(second()).toMatchObject({ keeping: 'kept', seed: first().seed, answers: [APPROVE] })
+  })
+
+  it('cannot answer again what was answered while it was frozen', async () => {
+    const { tab } = world()
+    const frozen = await (await tab(passOf('mine'))).start()
+    await answerAll(await (await tab()).start(), SKIP)
+    frozen().answer(APPROVE)
+    expect(frozen()).toMatchObject({ at: 1, answers: [SKIP] })
+  })
+
+  it('cannot answer a defence that the first has finished', async () => {
+    const { tab, otherTab } = world(1)
+    const { start, progress } = await tab(passOf('mine'))
+    const first = await start()
+    const second = await (await otherTab()).start()
+    await answerAll(first, SKIP)
+    await answerAll(second, APPROVE)
+    expect([second().keeping, second().answers]).toEqual(['outdated', []])
+    expect(progress().defences).toMatchObject([{ score: 0 }])
   })
 })
 
@@ -239,6 +284,18 @@ describe('[DF17] the daily review', () => {
     }
     expect(lessons.map((id) => id === lessons[0])).toEqual([true, false, true])
     expect(progress().defences).toBeUndefined()
+  })
+
+  it.each(['', ' Mon Jan 04 2027'])('[DF32] keeps a draft past midnight, under the topic “ID%s”', async (date) => {
+    const { browser, tab, time } = world()
+    const first = await tab(passOf('a'))
+    const item = (await first.plan()).today[0]!
+    ;(await first.start(first.defences.openDaily(item)))().keepDraft(APPROVE)
+    const stored = JSON.parse(browser.sittings.get('daily-challenge')!) as object
+    browser.sittings.set('daily-challenge', JSON.stringify({ ...stored, topic: lesson.id + date, tab: 'earlier' }))
+    time.day = 1
+    const { start, defences } = await tab()
+    expect((await start(defences.openDaily(item)))().draft).toEqual(APPROVE)
   })
 
   it('leaves out the model solution', async () => {

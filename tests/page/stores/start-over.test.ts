@@ -55,6 +55,15 @@ describe('[A21] [D26] a pass', () => {
     expect(await pass('model')).toEqual(['none', true])
   })
 
+  it('[DF10] without the solution keeps its files for the defence, even if the solution is checked afterwards', async () => {
+    const { pass, progress } = await learner()
+    await pass('own')
+    await pass('model')
+    expect(progress().work?.edits).toEqual({ [FILE]: 'own' })
+    await pass('better')
+    expect(progress().work?.edits).toEqual({ [FILE]: 'better' })
+  })
+
   it('with the solution tests out of nothing, however it is edited', async () => {
     expect(await (await borrower()).pass('edited')).toEqual(['solution', false])
   })

@@ -1,9 +1,11 @@
 import { CHALLENGES } from '../../../contract/defence.ts'
 import { applyEdits, type Files, type Lesson } from '../contract.ts'
 import { noteDefence, notePractised } from '../defence-results.ts'
+import { Ownership } from '../persist/ownership.ts'
 import type { DefenceResult, StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
 import { recordAttempt, type Item } from '../review/history.ts'
+import { toLocalDay } from '../study-days.ts'
 import { createDefence, type DefenceStore } from './defence.ts'
 import type { DefenceLab } from './lab.ts'
 import { hasOwnPython } from './own-code.ts'
@@ -28,10 +30,11 @@ export interface OpenDefence {
 }
 
 interface Occasion {
-  /** Where it is stored, and for what. */
+  /** Where it is stored. */
   name: string
-  topic: string
   count: number
+  /** Whether one that ended at this time makes way for a new one. Otherwise, it stays until its score is shown. */
+  isPast?(ended: number): boolean
   onEnd(result: DefenceResult): Promise<void>
 }
 
@@ -41,24 +44,28 @@ interface Learner {
   loadLesson(this: void, id: string): Promise<Lesson>
 }
 
-type Ports = Pick<StorePorts, 'runtime' | 'sittings' | 'links' | 'now' | 'newId'> & Pick<Defences, 'openLab'>
+type Ports = Pick<StorePorts, 'runtime' | 'sittings' | 'links' | 'now' | 'newId' | 'tabs' | 'timers'> &
+  Pick<Defences, 'openLab'>
 
 export function createDefences({ progress, loadLesson }: Learner, ports: Ports): Defences {
-  async function open(lessonId: string, { name, topic, count, onEnd }: Occasion): Promise<OpenDefence | null> {
+  async function open(lessonId: string, { name, count, isPast, onEnd }: Occasion): Promise<OpenDefence | null> {
     // In a school, this waits for the learner's work too.
     const lesson = await loadLesson(lessonId)
     const passed = progress.getState().byLesson[lessonId]
-    const kept = new KeptDefence(ports.sittings, { name, topic, tab: ports.newId() })
-    const begun = kept.takeOver()
+    const kept = new KeptDefence(ports.sittings, { name, topic: lessonId })
+    const stored = kept.read()
+    const begun = stored?.ended !== undefined && isPast?.(stored.ended) ? undefined : stored
     if (begun === undefined && !hasOwnPython(passed)) return null
     const { work, practised = [] } = passed ?? {}
     const first = begun ?? { ...NOT_BEGUN, edits: work!.edits, seed: ports.newId(), practised }
     const lab = await ports.openLab(lesson, applyEdits(lesson.start, first.edits))
     const onPractised = (id: string) => void notePractised(progress, lessonId, [id])
+    const createOwnership = (onChange: (isOwner: boolean) => void) =>
+      new Ownership({ lessonId: name, tab: ports.newId() }, ports, onChange)
     const { computeFilesDigest } = await ports.links()
     return {
       lab,
-      store: createDefence({ lab, count, first, kept, now: ports.now, onPractised, onEnd }),
+      store: createDefence({ lab, count, first, kept, createOwnership, now: ports.now, onPractised, onEnd }),
       isOutdated: work?.version !== computeFilesDigest({ ...lesson.start, ...lesson.checks }),
     }
   }
@@ -67,15 +74,14 @@ export function createDefences({ progress, loadLesson }: Learner, ports: Ports):
     open: (lessonId) =>
       open(lessonId, {
         name: nameDefence(lessonId),
-        topic: lessonId,
         count: CHALLENGES.short,
         onEnd: async (result) => (result.challenges > 0 ? noteDefence(progress, lessonId, result) : undefined),
       }),
     openDaily: (item) =>
       open(item.lessonId, {
         name: 'daily-challenge',
-        topic: `${item.lessonId} ${new Date(ports.now()).toDateString()}`,
         count: 1,
+        isPast: (ended) => toLocalDay(ended) !== toLocalDay(ports.now()),
         onEnd: ({ at, score, challenges }) =>
           recordAttempt(progress, item, { at, grade: challenges === 0 ? 'missed' : score > 0 ? 'good' : 'again' }),
       }),

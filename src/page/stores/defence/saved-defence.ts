@@ -29,7 +29,15 @@ const savedSchema = z.object({
 })
 export type SavedDefence = z.infer<typeof savedSchema>
 
-const entrySchema = z.object({ version: z.literal(1), topic: z.string(), tab: z.string(), defence: savedSchema })
+const entrySchema = z.object({
+  version: z.literal(1),
+  /** The lesson's id. Release 1.1 put a space and the date after that of a daily challenge. */
+  topic: z.pipe(
+    z.string(),
+    z.transform((topic) => topic.replace(/ \w{3} \w{3} \d\d \d{4}$/, '')),
+  ),
+  defence: savedSchema,
+})
 
 /** The name under which a lesson's defence is stored. */
 export const nameDefence = (lessonId: string): string => `defence:${lessonId}`
@@ -38,55 +46,46 @@ export const nameDefence = (lessonId: string): string => `defence:${lessonId}`
 export const hasUnfinishedDefence = (storage: SittingStorage, lessonId: string): boolean =>
   entrySchema.safeParse(storage.read(nameDefence(lessonId))).success
 
-/** `elsewhere`: another tab has taken the defence over. `refused`: the browser's storage is full or blocked. */
-export type Keeping = 'kept' | 'elsewhere' | 'refused'
-
-/** [DF15] The stored copy of a defence. It belongs to the tab that opened it last, so no challenge is answered twice. */
+/** [DF15] The stored copy of a defence. */
 export class KeptDefence {
   readonly #storage: SittingStorage
   readonly #name: string
   readonly #topic: string
-  readonly #tab: string
-  #wasStored = false
+  /** What the storage had when this tab last read or wrote it. */
+  #known = ''
 
   /** Whatever is stored under `name` for another `topic` is ignored, and replaced. */
-  constructor(storage: SittingStorage, { name, topic, tab }: Record<'name' | 'topic' | 'tab', string>) {
+  constructor(storage: SittingStorage, { name, topic }: Record<'name' | 'topic', string>) {
     this.#storage = storage
     this.#name = name
     this.#topic = topic
-    this.#tab = tab
   }
 
-  /** Returns the unfinished defence, if there is one, which is this tab's from now on. */
-  takeOver(): SavedDefence | undefined {
-    const defence = this.#read()?.defence
-    if (defence) this.#write(defence)
-    return defence
+  read(): SavedDefence | undefined {
+    this.#known = this.#stored()
+    const { data } = entrySchema.safeParse(JSON.parse(this.#known))
+    return data?.topic === this.#topic ? data.defence : undefined
   }
 
-  keep(defence: SavedDefence): Keeping {
-    if (!this.#isOwn()) return 'elsewhere'
-    return this.#write(defence) ? 'kept' : 'refused'
+  /** Whether another tab has written it since this one last read or wrote it. */
+  hasChanged(): boolean {
+    return this.#stored() !== this.#known
+  }
+
+  /** Returns false if the browser refuses. */
+  keep(defence: SavedDefence): boolean {
+    const isStored = this.#storage.write(this.#name, { version: 1, topic: this.#topic, defence })
+    // An earlier state would ask again for an answer that has been revealed since.
+    if (!isStored) this.#storage.write(this.#name, null)
+    this.#known = this.#stored()
+    return isStored
   }
 
   clear(): void {
-    if (this.#isOwn()) this.#storage.write(this.#name, null)
+    if (!this.hasChanged()) this.#storage.write(this.#name, null)
   }
 
-  #isOwn(): boolean {
-    const stored = this.#read()
-    return stored ? stored.tab === this.#tab : !this.#wasStored
-  }
-
-  #read() {
-    const { data } = entrySchema.safeParse(this.#storage.read(this.#name))
-    return data?.topic === this.#topic ? data : undefined
-  }
-
-  #write(defence: SavedDefence): boolean {
-    this.#wasStored = this.#storage.write(this.#name, { version: 1, topic: this.#topic, tab: this.#tab, defence })
-    // An earlier state would ask again for an answer that has been revealed since.
-    if (!this.#wasStored) this.#storage.write(this.#name, null)
-    return this.#wasStored
+  #stored(): string {
+    return JSON.stringify(this.#storage.read(this.#name) ?? null)
   }
 }

@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useEffectEvent } from 'react'
+import { isInOtherTab } from '../../stores/defence/defence.ts'
 import type { OpenDefence } from '../../stores/defence/defences.ts'
 import { useAppStores } from '../../stores/index.ts'
 import type { Item } from '../../stores/review/history.ts'
@@ -23,12 +24,12 @@ export default function DailyChallenge({ item, onEnd }: Props) {
 }
 
 function Defending({ defence, item: { lessonId }, onEnd }: Props & { defence: OpenDefence }) {
-  const { at, total, ended, goOn } = useDefence(defence.store)
+  const { at, total, ended, keeping, goOn } = useDefence(defence.store)
   const end = useEffectEvent(onEnd)
   useEffect(() => {
-    if (at < 0) goOn()
+    if (at < 0 && !isInOtherTab(keeping)) goOn()
     if (ended !== undefined) end()
-  }, [at, ended, goOn])
+  }, [at, ended, keeping, goOn])
   if (total === 0) return <TooShort lessonId={lessonId} isOutdated={defence.isOutdated} />
   return (
     <>

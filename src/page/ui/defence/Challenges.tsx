@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
-import type { DefenceStore } from '../../stores/defence/defence.ts'
+import { isInOtherTab, type DefenceStore } from '../../stores/defence/defence.ts'
 import type { OpenDefence } from '../../stores/defence/defences.ts'
 import { Button } from '../design/Button.tsx'
 import review from '../review/Review.module.css'
@@ -21,15 +21,7 @@ export function useDefence(store: DefenceStore) {
 export function Challenges({ defence: { lab, store }, children }: { defence: OpenDefence; children?: ReactNode }) {
   const { at, challenges, answers, marks, prediction, draft, keeping, problems, ...actions } = useStore(store)
   const [challenge, answer, mark] = [challenges[at], answers[at], marks[at]]
-  if (keeping === 'elsewhere')
-    return (
-      <div role="alert" className={review.box}>
-        <p>You have opened this in another tab, so it goes on there.</p>
-        <p className={review.buttons}>
-          <Button onPress={() => location.reload()}>Go on here instead</Button>
-        </p>
-      </div>
-    )
+  if (isInOtherTab(keeping)) return <OtherTab store={store} />
   return (
     <>
       {keeping === 'refused' && (
@@ -62,6 +54,24 @@ export function Challenges({ defence: { lab, store }, children }: { defence: Ope
         </Revealed>
       )}
     </>
+  )
+}
+
+/** [DF31] Stands in place of a defence that this tab does not have. */
+export function OtherTab({ store }: { store: DefenceStore }) {
+  const { keeping, takeOver } = useStore(store)
+  const isOutdated = keeping === 'outdated'
+  return (
+    <div role="alert" className={review.box}>
+      <p>
+        {isOutdated ? 'You have finished this in another tab.' : 'This is open in another tab, so it goes on there.'}
+      </p>
+      <p className={review.buttons}>
+        <Button onPress={isOutdated ? () => location.reload() : takeOver}>
+          {isOutdated ? 'Reload the page' : 'Go on here instead'}
+        </Button>
+      </p>
+    </div>
   )
 }
 

@@ -1,5 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
+import { isInOtherTab } from '../../stores/defence/defence.ts'
 import type { OpenDefence } from '../../stores/defence/defences.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { useTitle } from '../common/use-title.ts'
@@ -10,7 +11,7 @@ import { NotFound } from '../pages/NotFound.tsx'
 import { LessonLink } from '../review/LessonLink.tsx'
 import { Loaded } from '../review/Loaded.tsx'
 import review from '../review/Review.module.css'
-import { Challenges, useDefence } from './Challenges.tsx'
+import { Challenges, OtherTab, useDefence } from './Challenges.tsx'
 import styles from './DefencePage.module.css'
 import { Ending } from './Ending.tsx'
 import { Introduction } from './Introduction.tsx'
@@ -81,9 +82,10 @@ function NoCode({ id }: { id: string }) {
 }
 
 function Defending({ defence, onAgain }: { defence: OpenDefence; onAgain(): void }) {
-  const { at, total, marks, goOn } = useDefence(defence.store)
+  const { at, total, marks, keeping, goOn } = useDefence(defence.store)
   const { id } = defence.lab.lesson
   useEffect(() => void scrollTo({ top: 0 }), [at, marks.length])
+  if (isInOtherTab(keeping)) return <OtherTab store={defence.store} />
   if (total === 0)
     return (
       <div className={styles.narrow}>
