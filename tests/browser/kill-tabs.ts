@@ -1,4 +1,4 @@
-import type { BrowserContext } from '@playwright/test'
+import type { BrowserContext, Frame, Page } from '@playwright/test'
 
 /**
  * Kills the renderer processes of a browser that this test has started, and with them the sandboxes. Returns the time at
@@ -17,4 +17,15 @@ export async function killTabs(context: BrowserContext): Promise<number> {
   // Until Chromium notices that its spare renderer is dead, it hands that to the next tab, which then never opens.
   for (let left = killed; left.some((id) => killed.includes(id));) left = await listRenderers()
   return killedAt
+}
+
+/** Ends the process of a tab or a frame, as the system does when memory runs out. */
+export async function crash(page: Page, target: Page | Frame = page): Promise<void> {
+  const session = await page.context().newCDPSession(target)
+  const crashed = new Promise((resolve) => {
+    session.once('Inspector.targetCrashed', resolve)
+  })
+  await session.send('Inspector.enable')
+  session.send('Page.crash').catch(() => {})
+  await crashed
 }

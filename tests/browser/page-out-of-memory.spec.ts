@@ -1,5 +1,6 @@
-import type { Browser, Frame } from '@playwright/test'
+import type { Browser } from '@playwright/test'
 import { violations } from './axe.ts'
+import { crash } from './kill-tabs.ts'
 import { code, editorReady, LAPTOP, openLesson, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -14,17 +15,6 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 /** Resolves once the tab has a sandbox. By then it has looked for a killed tab, and marked itself. */
 const sandboxOpen = (page: Page) => page.locator('iframe[title=sandbox]').first().waitFor({ state: 'attached' })
-
-/** Ends the process of a tab or a frame, as the system does when memory runs out. */
-async function crash(page: Page, target: Page | Frame = page): Promise<void> {
-  const session = await page.context().newCDPSession(target)
-  const crashed = new Promise((resolve) => {
-    session.once('Inspector.targetCrashed', resolve)
-  })
-  await session.send('Inspector.enable')
-  session.send('Page.crash').catch(() => {})
-  await crashed
-}
 
 test('[K26] after a crash, a new tab has the last key, says what happened, and offers the way back', async ({
   page,

@@ -70,6 +70,9 @@ export interface Screen {
   hasFocus: boolean
 }
 
+/** A tab rejects with this if the screen has changed since the person looked, so that their action had no target. */
+export class Missed extends Error {}
+
 export interface Tab {
   /** Follows the page's own links. It creates the person's project or draft if they have none. */
   visit(place: Place): Promise<void>

@@ -1,4 +1,4 @@
-import { DESKS, PEOPLE, type Browser, type Button, type Person, type Screen, type Tab } from './browser.ts'
+import { DESKS, Missed, PEOPLE, type Browser, type Button, type Person, type Screen, type Tab } from './browser.ts'
 import { findLeak, LAWS } from './laws.ts'
 import { isDesk, Ledger, type Work } from './ledger.ts'
 import type { Situation, Step } from './steps.ts'
@@ -39,7 +39,9 @@ export class Visit {
   async take(step: Step): Promise<void> {
     // Nobody walks away from a shared computer before it has signed them out.
     const isHasty = step.isHasty && this.#front.screen.place !== 'account'
-    await this.#act(step)
+    await this.#act(step).catch((error: unknown) => {
+      if (!(error instanceof Missed)) throw error
+    })
     if (!isHasty) await this.#browser.rest()
     const [browser, ledger, front] = [this.#browser, this.#ledger, this.#front]
     const screen = (front.screen = await front.tab.look())
@@ -109,15 +111,17 @@ export class Visit {
         return this.#tabs.length === 0 ? this.#openTab() : void (await this.#front.tab.look())
       case 'type': {
         const words = ledger.invent(screen.person, 'typed')
+        await tab.type(words)
         if (isDesk(screen.place)) ledger.owed.push({ person: screen.person, desk: screen.place, words, onlyIn: tab })
-        return tab.type(words)
+        return
       }
       case 'send': {
         const request = { words: ledger.invent(screen.person, 'sent'), token: ledger.invent(screen.person, 'secret') }
+        await tab.send(request.words, request.token)
         // A request in the past replaces what came after it.
         front.sent = [...(front.isRewound ? front.sent.slice(0, 1) : front.sent), request]
         front.isRewound = false
-        return tab.send(request.words, request.token)
+        return
       }
       case 'share': {
         const later = front.isRewound ? front.sent.slice(1) : []
@@ -129,8 +133,8 @@ export class Visit {
         return
       }
       case 'press':
-        this.#notePress(step.button)
-        return tab.press(step.button, step.clicks)
+        await tab.press(step.button, step.clicks)
+        return this.#notePress(step.button)
       case 'sign in':
         ledger.of(step.learner).isErased = false
         return tab.signIn(step.learner, step.isShared)
