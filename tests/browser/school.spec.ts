@@ -83,7 +83,7 @@ test('[SC1] [SC72] people join by a link, come back with a passkey or a code, an
   await expect(laptop.getByRole('main').getByRole('alert')).toContainText('does not know that passkey')
 })
 
-test('[SC70] [SC73] [SC74] on a shared computer, a learner joins with a password, and leaves nothing behind', async ({
+test('[SC70] [SC73] [SC74] [SC182] [SC183] on a shared computer, a learner joins with a password, and leaves nothing behind', async ({
   browser,
 }) => {
   const { id } = await newClass('Lab', 'learner', 'Name,Student number\nLearner Two,1002')
@@ -101,11 +101,6 @@ test('[SC70] [SC73] [SC74] on a shared computer, a learner joins with a password
   await button(page, 'Create my account').click()
   await button(page, 'I have saved them').click()
   await expect(page.getByText('ends after four idle hours')).toBeVisible()
-  const otherTab = await page.context().newPage()
-  await toSchool(otherTab)
-  await expect(heading(otherTab, 'Sign in')).toBeVisible()
-  await otherTab.close()
-
   const traces = () =>
     page.evaluate(async () =>
       [
@@ -113,29 +108,44 @@ test('[SC70] [SC73] [SC74] on a shared computer, a learner joins with a password
         ...Object.keys({ ...localStorage, ...sessionStorage }),
       ]
         // An account's storage has its id in its name.
-        .filter((name) => /school [\da-f-]{36}|school-session/.test(name)),
+        .filter((name) => /school [\da-f-]{36}|school-session|shared-sign-in/.test(name)),
     )
-  await page.route('**/api/drafts/**', (route) => route.abort())
-  await openLesson(page, `${school.origin}/#/lesson/${ID}`)
-  await replaceFile(page, '# homework\n')
+  await page.context().route('**/api/drafts/**', (route) => route.abort())
+  const [closing, staying] = [await page.context().newPage(), await page.context().newPage()]
+  await openLesson(closing, `${school.origin}/#/lesson/${ID}`)
+  await openLesson(staying, `${school.origin}/#/lesson/${ID}`)
+  await replaceFile(closing, '# homework\n')
+  await closing.close()
+  await expect(staying.getByText('Saved in this browser')).toBeVisible({ timeout: 30_000 })
+  await expect(editor(staying)).toContainText('homework')
   await toSchool(page)
   await button(page, 'Sign out').click()
   await expect(page.getByRole('dialog')).toContainText('The school cannot be reached')
   await review(page, 'unsaved')
   expect(await traces()).not.toEqual([])
   await button(page, 'Close').click()
-  await page.unroute('**/api/drafts/**')
+  await page.context().unroute('**/api/drafts/**')
   await button(page, 'Sign out').click()
   await expect(heading(page, 'Sign in')).toBeVisible()
+  await expect(heading(staying, 'Sign in')).toBeVisible()
   await expect.poll(traces).toEqual([])
+  await openLesson(staying, `${school.origin}/#/lesson/${ID}`)
+  await expect(editor(staying)).not.toContainText('homework')
+  await staying.close()
 
+  await page.getByLabel('This is a shared computer').check()
   await page.getByLabel('Username').fill('Two')
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD)
   await button(page, 'Use the password').click()
   await expect(heading(page, 'Learner Two')).toBeVisible()
   await openLesson(page, `${school.origin}/#/lesson/${ID}`)
   await expect(editor(page)).toContainText('homework')
+  const next = await page.context().newPage()
   await page.close()
+  await next.goto(school.origin)
+  await expect(next.getByText('Nobody is signed in to this tab.')).toBeVisible()
+  await review(next, 'left-out')
+  await next.close()
 })
 
 test('[SC71] [SC17] people join, link and return through their college, until the owner erases them', async ({

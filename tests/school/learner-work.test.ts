@@ -3,6 +3,7 @@ import { WORK_LIMITS, type SaveResponse } from '../../src/contract/school-learne
 import { Exchange } from '../../src/page/app/school/work-exchange.ts'
 import { Follower } from '../../src/page/app/school/sync-work.ts'
 import { WorkSync } from '../../src/page/app/lms/work-sync.ts'
+import { diffDrafts } from '../../src/page/stores/persist/journal-steps.ts'
 import { replaceDraft } from '../../src/page/stores/persist/replace-draft.ts'
 import type { LessonProgress, SettingsStorage } from '../../src/page/stores/ports.ts'
 import { createProgress } from '../../src/page/stores/progress.ts'
@@ -52,7 +53,7 @@ function deviceOf(who: Person) {
   const write = (path: string, text: string) =>
     replaceDraft({ lessonId: LESSON, version: 0, edits: { ...files(), [path]: text }, open: [], active: '' }, ports)
   return {
-    ...{ network, school, progress, follower, timers, files, write },
+    ...{ browser, network, school, progress, follower, timers, files, write },
     state: () => follower.store.getState(),
     edit: (from: string, to: string) => write(APP, ((files()[APP] as string) ?? STARTER).replace(from, to)),
     /** Goes on until the round is over, because a merge waits for a pause in typing. */
@@ -86,6 +87,16 @@ it('[SC10] merges offline edits from the last version that both devices had', as
   const merged = STARTER.replace('= 3', '= "laptop"').replace('= 9', '= "phone"')
   expect([laptop.files(), phone.files()]).toEqual([{ [APP]: merged }, { [APP]: merged }])
   expect(laptop.state()).toMatchObject({ isSaved: true, problem: '' })
+})
+
+it('[SC184] sends the last words and the results of a tab that has closed', async () => {
+  const [laptop, phone] = await twoDevices()
+  await laptop.sync()
+  const before = { lessonId: LESSON, version: 0, edits: {}, open: [], active: '' }
+  laptop.browser.journal.write(LESSON, [diffDrafts(before, { ...before, edits: { [APP]: 'the last words' } })])
+  laptop.browser.progress.set(LESSON, { lessonId: LESSON, passed: [], total: 2, points: 1, pointsMax: 5 })
+  for (const device of [laptop, phone]) await device.sync()
+  expect([phone.files(), phone.progress.getState().byLesson[LESSON]?.points]).toEqual([{ [APP]: 'the last words' }, 1])
 })
 
 it('[SC10] [SC11] keeps both versions of a line, also if a save meets one that it did not know of', async () => {

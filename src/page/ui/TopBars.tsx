@@ -13,13 +13,14 @@ import { lazyOptional, lazyPart } from './design/lazy.tsx'
 
 const PlatformBar = lazyPart(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
 const WorkBars = lazyPart(() => import('./school/learner/WorkBars.tsx'))
+const LeftOutBar = lazyPart(() => import('./school/learner/LeftOutBar.tsx'))
 const SmallFrame = lazyPart(() => import('./school/learner/SmallFrame.tsx'))
 const MemoryBar = lazyOptional(() => import('./memory/MemoryBar.tsx'))
 const BackupReminder = lazyOptional(() => import('./backup/BackupReminder.tsx'))
 
 /** Messages above every page. Usually there are none. */
 export function TopBars() {
-  const { platform, schoolWork } = useAppStores()
+  const { platform, school, schoolWork } = useAppStores()
   const [isEmbedded] = useRoute('/embed/*')
   const loss = useSyncExternalStore(memoryShortage.subscribe, memoryShortage.getState)
   const isBusy = useSyncExternalStore(computerBusy.subscribe, computerBusy.getState)
@@ -52,6 +53,11 @@ export function TopBars() {
       {schoolWork && !isEmbedded && (
         <Suspense>
           <WorkBars work={schoolWork} />
+        </Suspense>
+      )}
+      {school?.isLeftOut && !isEmbedded && (
+        <Suspense>
+          <LeftOutBar />
         </Suspense>
       )}
       {!isEmbedded && (isWebKit() || isInForeignFrame()) && (

@@ -7,7 +7,7 @@ import { isDeclared, WRITERS } from './inventory.ts'
 
 /** sessionStorage is not among these: it ends with the tab, so it holds no work. */
 const USES_STORAGE =
-  /(localStorage[.[)]|(?<!sessionStorage)\.setItem\(|indexedDB\.open|openDB[<(]|caches\.open|getDirectory\()/
+  /(localStorage[.[)]|(?<!sessionStorage)\.setItem\(|writeJson\(|indexedDB\.open|openDB[<(]|caches\.open|getDirectory\()/
 const ADVICE = 'Add it to the backup (src/page/stores/progress-transfer.ts) or declare it in inventory.ts'
 
 const sources = ['page', 'runtime/local', 'lab', 'lib']

@@ -1,7 +1,13 @@
 import { openBackupStorage } from '../../stores/persist/backup-storage.ts'
 import { openDatabase } from '../../stores/persist/database.ts'
-import { createAnswerStorage, createLocalJournal, createSittingStorage } from '../../stores/persist/local.ts'
+import {
+  createAnswerStorage,
+  createLocalJournal,
+  createSittingStorage,
+  createSolvedPuzzles,
+} from '../../stores/persist/local.ts'
 import { openProjectDatabase } from '../../stores/persist/project-database.ts'
+import { openVersionDatabase } from '../../stores/persist/version-database.ts'
 import type { StorePorts } from '../../stores/ports.ts'
 import { readProgress } from '../../stores/progress-file.ts'
 import { createStores, type AppStores } from '../../stores/stores.ts'
@@ -24,6 +30,8 @@ export const createOwnerPorts = (owner: string, place: string, ports: StorePorts
   journal: createLocalJournal(owner, place),
   sittings: createSittingStorage(owner),
   answers: createAnswerStorage(owner),
+  solvedPuzzles: createSolvedPuzzles(owner),
+  versionStorage: async () => openVersionDatabase(owner),
   projects: async () => openProjectDatabase(owner, ports.now),
   backups: async () => openBackupStorage(owner),
 })
@@ -31,9 +39,9 @@ export const createOwnerPorts = (owner: string, place: string, ports: StorePorts
 /** Resolves to null if there is none. */
 export async function findGuestWork({ cards, loadLesson }: AppStores, guest: StorePorts): Promise<GuestWork | null> {
   const backup = await createStores({ cards, loadLesson }, guest).saveProgress()
-  const { lessons, drafts, projects, sittings, incidents, answers } = readProgress(backup)
+  const { lessons, drafts, projects, sittings, incidents, answers, puzzles } = readProgress(backup)
   const edited = drafts.filter(({ edits }) => Object.keys(edits).length > 0)
-  const work = [lessons, edited.map(({ edits }) => edits), projects, sittings, incidents, answers]
+  const work = [lessons, edited.map(({ edits }) => edits), projects, sittings, incidents, answers, ...puzzles]
   if (work.every(({ length }) => length === 0)) return null
   return {
     backup,

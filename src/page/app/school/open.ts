@@ -2,28 +2,13 @@ import { cards } from 'virtual:lessons'
 import type { ClassCard } from '../../../contract/school-lessons.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { pageTimers } from '../../stores/index.ts'
-import { tryWebStorage, readJson } from '../../stores/persist/storage.ts'
+import { tryWebStorage, readJson, writeJson } from '../../stores/persist/storage.ts'
 import { openClassCourse } from '../../stores/school/class-course.ts'
-import { createSchoolClient, type SchoolClient, type Session } from '../../stores/school/client.ts'
+import { createSchoolClient, type SchoolClient } from '../../stores/school/client.ts'
 import { endEarlyText, isEarlyTextShown } from '../../ui/early/early-text.ts'
-
-const KEY = 'faultline:school-session'
-
-function storedSession(): Session | null {
-  const ofTab: unknown = tryWebStorage(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null'))
-  const stored = (ofTab ?? readJson(KEY)) as Partial<Session> | null | undefined
-  return typeof stored?.token === 'string' && Array.isArray(stored.account?.classes) ? (stored as Session) : null
-}
-
-/** [SC73] A session on a shared computer ends with its tab, and leaves that of other tabs alone. */
-function storeSession(session: Session | null): void {
-  tryWebStorage((ofBrowser) => {
-    if (session === null) return (sessionStorage.getItem(KEY) === null ? ofBrowser : sessionStorage).removeItem(KEY)
-    if (session.isShared) return sessionStorage.setItem(KEY, JSON.stringify(session))
-    sessionStorage.removeItem(KEY)
-    ofBrowser.setItem(KEY, JSON.stringify(session))
-  })
-}
+import { hasErasedHere, sealOnErasure } from './erase-storage.ts'
+import { shareSession } from './share-session.ts'
+import { clearTab, hasSharedSession, readSession, writeSession } from './stored-session.ts'
 
 const CLASS_KEY = 'faultline:school-class'
 
@@ -42,25 +27,44 @@ function listsOf(account: string) {
       const stored = readJson(key)
       return (isRecord(stored) ? stored : {}) as Record<string, ClassCard[] | null>
     },
-    write: (lists: unknown): boolean =>
-      tryWebStorage((storage) => (storage.setItem(key, JSON.stringify(lists)), true)) ?? false,
+    write: (lists: unknown): boolean => writeJson(key, lists),
   }
+}
+
+function restartAt(path: string): void {
+  history.replaceState(null, '', `#${path}`)
+  location.reload()
+}
+
+/** [SC183] A tab shows nothing of somebody who has signed out of a shared computer, or erased their work, in another. */
+function followSignOut(school: SchoolClient, wasErased: () => boolean): void {
+  const own = school.ownSession()
+  const check = (): void => {
+    if (hasErasedHere()) return
+    const isOver = school.isShared ? !readSession()?.isShared : wasErased() && own !== null && readSession() === null
+    if (isOver) {
+      clearTab()
+      restartAt('/school')
+    } else if (wasErased()) location.reload()
+  }
+  // A page that the Back button brings back has missed the other events.
+  for (const event of ['storage', 'pageshow']) addEventListener(event, check)
 }
 
 /** Connects to the school that serves this page. It waits only briefly for the network, so the page opens offline. */
 export async function openSchool(): Promise<SchoolClient> {
+  const wasErased = sealOnErasure()
+  await shareSession(new BroadcastChannel('faultline:shared-sign-in'), pageTimers, () => location.reload())
   const school = createSchoolClient({
     fetch: (path, init) => fetch(path, init),
-    session: { read: storedSession, write: storeSession },
+    session: { read: readSession, write: writeSession },
     tabClass: {
       read: classOfTab,
       write: (id) => tryWebStorage((storage) => [sessionStorage, storage].forEach((one) => one.setItem(CLASS_KEY, id))),
     },
-    restartAt(path) {
-      history.replaceState(null, '', `#${path}`)
-      location.reload()
-    },
+    restartAt,
   })
+  followSignOut(school, wasErased)
   school.refresh().catch(() => {
     /* The stored account serves until the school can be reached. */
   })
@@ -69,5 +73,5 @@ export async function openSchool(): Promise<SchoolClient> {
   // The text that appears first is the site's.
   const isReplaced = (id: string): boolean => course.isOwn(id) || !course.cards.some((card) => card.id === id)
   if (cards.some(({ id }) => isEarlyTextShown(id) && isReplaced(id))) endEarlyText()
-  return Object.assign(school, { course })
+  return Object.assign(school, { course, isLeftOut: school.ownSession() === null && hasSharedSession() })
 }

@@ -85,6 +85,9 @@ export class Follower {
 
   /** Fetches what other devices have saved, then saves. */
   sync(): Promise<void> {
+    // [SC184] No message announces another tab's results, or the last words of one that has closed.
+    for (const lessonId of this.#titles.keys()) this.#edited.add(lessonId)
+    this.#hasNewResult = true
     this.#askedAt = null
     return this.save()
   }

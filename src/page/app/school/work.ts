@@ -1,17 +1,20 @@
 import { WORK_LIMITS } from '../../../contract/school-learner.ts'
 import { createVariantStorage } from '../../stores/persist/local.ts'
-import { tryWebStorage, readJson } from '../../stores/persist/storage.ts'
+import { readJson, writeJson } from '../../stores/persist/storage.ts'
 import { openTabChannel } from '../../stores/persist/tabs.ts'
 import type { SettingsStorage, StorePorts } from '../../stores/ports.ts'
 import type { SchoolWork } from '../../stores/school/work.ts'
 import type { AppStores } from '../../stores/stores.ts'
 import { WorkSync, type WorkPorts } from '../lms/work-sync.ts'
-import { eraseAccount, listUnsyncedWork } from './erase.ts'
+import { eraseStorage } from './erase-storage.ts'
+import { listUnsyncedWork } from './unsynced-work.ts'
 import { Exchange } from './work-exchange.ts'
 import { syncLessonDrafts } from './sync-lesson-drafts.ts'
 import { Follower } from './sync-work.ts'
 import { findGuestWork, createOwnerPorts } from './guest-work.ts'
 import { withVariantNotes } from './variant-notes.ts'
+
+const GUEST_WORK = 'Work that was done here while nobody was signed in. If it is yours, add it to your account first.'
 
 /** Whose storage the page uses now, and whose it uses when nobody is signed in. `place` as for the database. */
 interface Owners {
@@ -29,7 +32,7 @@ export function openSchoolWork(
   const school = stores.school!
   const kept = (name: string): SettingsStorage => ({
     read: () => readJson(`faultline:${name}:${owner}`),
-    write: (value) => tryWebStorage((storage) => storage.setItem(`faultline:${name}:${owner}`, JSON.stringify(value))),
+    write: (value) => writeJson(`faultline:${name}:${owner}`, value),
   })
   const ports = { ...page, tabs: openTabChannel(owner), keeper: 'school', mostBrowsers: WORK_LIMITS.browsers }
   const sync = new WorkSync({ ...ports, versions: kept('draft-versions') })
@@ -66,6 +69,14 @@ export function openSchoolWork(
     store.setState({ guestWork: offered === declined.read() ? 'declined' : 'offered' })
   })
 
+  /** Whose the guest's work is, as far as the learner has said. If there is none, nothing is left to keep. */
+  async function whoseGuestWork(): Promise<'theirs' | 'another’s' | 'unknown'> {
+    const found = await findGuestWork(stores, guestPorts)
+    if (found === null || found.digest === brought.read()) return 'theirs'
+    return found.digest === declined.read() ? 'another’s' : 'unknown'
+  }
+  let isGuestWorkNamed = false
+
   return {
     store,
     sync: syncAll,
@@ -94,10 +105,18 @@ export function openSchoolWork(
       declined.write(offered)
       store.setState({ guestWork: 'declined' })
     },
-    onlyHere: () => listUnsyncedWork(stores, { store, sync: syncAll }, drafts),
+    async onlyHere() {
+      const unsynced = await listUnsyncedWork(stores, { store, sync: syncAll }, drafts)
+      isGuestWorkNamed = (await whoseGuestWork()) === 'unknown'
+      return isGuestWorkNamed ? [...unsynced, GUEST_WORK] : unsynced
+    },
     async erase() {
       await Promise.all([follower.stop(), drafts.stop()])
-      await eraseAccount(school.store.getState().account!.id)
+      const erasesGuest = isGuestWorkNamed || (await whoseGuestWork()) === 'theirs'
+      await eraseStorage(
+        { account: school.store.getState().account!.id, guest: erasesGuest ? guest : null },
+        page.newId,
+      )
     },
   }
 }

@@ -1,4 +1,5 @@
 import type { IDBPDatabase, OpenDBCallbacks } from 'idb'
+import { isStorageSealed } from './storage.ts'
 
 export type Handlers<Tables> = Pick<OpenDBCallbacks<Tables>, 'blocking' | 'terminated'>
 
@@ -34,6 +35,8 @@ export function connectLazily<Tables>(
     terminated: forget,
   }
   const attempt: UseDatabase<Tables> = async (work) => {
+    // Even reading would create an erased database again.
+    if (isStorageSealed()) throw new DOMException('The work was erased.', 'NotFoundError')
     const connection = (opening ??= open(handlers))
     let db: IDBPDatabase<Tables> | undefined
     try {

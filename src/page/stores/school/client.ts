@@ -36,7 +36,7 @@ export function getCurrentClass({
   return all.find(({ id }) => id === chosenClass) ?? [attended, all].find((some) => some.length === 1)?.[0]
 }
 
-/** `isShared`: others use this computer too, so only this tab keeps the session. */
+/** `isShared`: others use this computer too, so only the open tabs keep the session. */
 export type Session = Pick<SignInResponse, 'token' | 'account'> & { isShared?: boolean }
 
 export interface SchoolPorts {
@@ -73,6 +73,8 @@ export interface SchoolClient {
   store: StoreApi<SchoolState>
   /** The user has said that this is a shared computer. */
   isShared: boolean
+  /** Somebody has signed in to this shared computer, but no tab has passed their session to this one. */
+  isLeftOut?: boolean
   /** Sends JSON, and resolves to the response. Rejects with a SchoolError. */
   send(method: string, path: string, body?: unknown): Promise<Response>
   /** The same, but resolves to the response's JSON. */

@@ -14,19 +14,22 @@ export function SignOut() {
   const work = useAppStores().schoolWork!
   const provider = useProviderName()
   const [atRisk, setAtRisk] = useState<readonly string[]>([])
-  const erase = () => work.erase().then(() => school.signOut())
-  const signOut = async ({ erases }: Record<string, string>) => {
-    if (erases === undefined) return work.sync().then(() => school.signOut())
+  /** Other tabs may go on working while the dialog is open, so it asks again about anything new. */
+  async function erase(agreed: readonly string[] = []): Promise<void> {
     const onlyHere = await work.onlyHere()
-    return onlyHere.length === 0 ? erase() : setAtRisk(onlyHere)
+    if (!onlyHere.every((what) => agreed.includes(what))) return setAtRisk(onlyHere)
+    await work.erase()
+    await school.signOut()
   }
+  const signOut = ({ erases }: Record<string, string>) =>
+    erases === undefined ? work.sync().then(() => school.signOut()) : erase()
   return (
     <Section title="Leaving this computer">
       <Form button="Sign out" onSubmit={signOut}>
         <Tick
           name="erases"
           label="Erase my work from this browser"
-          hint="Otherwise, the next person here could read it. What the school has comes back when you sign in."
+          hint="Otherwise, the next person here could read it. Your lessons’ latest files and your results come back when you sign in, but earlier versions and settings do not."
           defaultChecked={school.isShared}
         />
       </Form>
@@ -50,7 +53,7 @@ export function SignOut() {
             </p>
             <div className={styles.row}>
               <Form button="Keep it here and sign out" isPrimary onSubmit={() => school.signOut()} />
-              <Form button="Erase it anyway" onSubmit={erase} />
+              <Form button="Erase it anyway" onSubmit={() => erase(atRisk)} />
             </div>
           </div>
         </Dialog>

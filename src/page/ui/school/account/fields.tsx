@@ -33,7 +33,7 @@ export const Tick = ({ label, hint, ...input }: Labelled) => (
 export const SharedTick = ({ isShared, onChange }: { isShared: boolean; onChange(isShared: boolean): void }) => (
   <Tick
     label="This is a shared computer"
-    hint="You stay signed in only in this tab, and for at most four idle hours."
+    hint="You stay signed in only while a tab of this site is open, and for at most four idle hours."
     checked={isShared}
     onChange={({ target }) => onChange(target.checked)}
   />
