@@ -170,7 +170,7 @@ test('[AU4] [AU5] [AU7] the text has completion, problems and pictures; a draft 
   await other.goto(other.url().replace(/#.*/, '#/write'))
   await other.getByRole('link', { name: /^My first lesson/ }).click()
   await button(other, 'History of this draft').click()
-  await expect(other.getByRole('option', { name: /^Before restoring/ })).toBeVisible()
+  await expect(other.getByRole('option', { name: /^Before replacing/ })).toBeVisible()
   await other.context().close()
 })
 

@@ -2,6 +2,7 @@ import { computeFileEdits } from './files.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import type { LessonProgress } from './ports.ts'
 import { aidOfNextPass, NOTHING, type ProgressStore } from './progress.ts'
+import { keepReplaced } from './versions/keep-replaced.ts'
 
 /** Whether only starting over lets the learner's next pass count as one without the solution. */
 export const needsFreshStart = (progress: LessonProgress | undefined): boolean => aidOfNextPass(progress) !== 'none'
@@ -11,7 +12,7 @@ export const needsFreshStart = (progress: LessonProgress | undefined): boolean =
  * lasts unless they undo it, which they can while the workspace is open.
  */
 export function startOver(
-  { lesson: { id: lessonId }, workspace, ui }: LessonStores,
+  { lesson: { id: lessonId }, workspace, ui, versions }: LessonStores,
   progress: ProgressStore,
   now: number,
   replace: () => void,
@@ -19,6 +20,8 @@ export function startOver(
   const discarded = workspace.getState().files
   replace()
   const { files: fresh, lost: losses } = workspace.getState()
+  // The version must count as one from before the fresh start, since it may contain the solution.
+  if (fresh !== discarded) keepReplaced({ versions }, discarded, now - 1)
   const { byLesson, merge, noteSolutionUsed } = progress.getState()
   if (fresh === discarded || !needsFreshStart(byLesson[lessonId])) return
   ui.getState().compare(null)

@@ -40,6 +40,7 @@ import type { Seat } from './sitting/open.ts'
 import { noteStudyDays, readStudyDays } from './study-days.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUnfinished, type UnfinishedStore } from './unfinished/unfinished.ts'
+import { keepReplaced } from './versions/keep-replaced.ts'
 import type { VersionsStore } from './versions/versions.ts'
 import { getInitialContent, createWorkspace, computeLoss } from './workspace.ts'
 
@@ -259,10 +260,10 @@ function withReplaced(stores: LessonStores, replaced: Map<string, Draft>): Lesso
   const { lesson, workspace } = stores
   const former = replaced.get(lesson.id)
   replaced.delete(lesson.id)
-  if (former !== undefined)
-    workspace.setState({
-      lost: [computeLoss('replacing', getInitialContent(lesson, former), workspace.getState().files)],
-    })
+  if (former === undefined) return stores
+  const content = getInitialContent(lesson, former)
+  workspace.setState({ lost: [computeLoss('replacing', content, workspace.getState().files)] })
+  keepReplaced(stores, content.files)
   return stores
 }
 

@@ -204,14 +204,17 @@ describe('[L3] a link that is opened', () => {
     })
   })
 
-  it('[U1] gives back the work that it replaced', async () => {
+  it('[U1] [U124] gives back the work that it replaced', async () => {
     const browser = fakeBrowser()
     const own = await open(undefined, browser)
     own.workspace.getState().edit('payments/main.py', 'my own')
     await own.dispose()
     const stores = await open(await sharedRun(), browser)
     await stores.shared!.takeOver()
-    const { workspace } = await stores.app.openLesson(lesson)
+    const { workspace, versions } = await stores.app.openLesson(lesson)
+    const kept = await versions!()
+    await settle()
+    expect(kept.getState().versions).toMatchObject([{ outcome: 'replaced', edits: { 'payments/main.py': 'my own' } }])
     expect(workspace.getState().bringBack(workspace.getState().lost[0]!)).toBe('')
     expect(workspace.getState().files).toEqual({ ...lesson.start, 'payments/main.py': 'my own' })
   })

@@ -131,6 +131,19 @@ describe('[A22] starting over', () => {
     expect(await one.pass('edited')).toEqual(['solution', false])
   })
 
+  it('[U124] keeps unchecked work as a version, which outlasts the page and counts as one from before', async () => {
+    const { app, stores, workspace, reset } = await borrower()
+    workspace().edit(FILE, 'never checked')
+    reset()
+    await settle()
+    await stores.dispose()
+    const versions = await (await app.openLesson(TEST)).versions!()
+    await versions.getState().load()
+    const kept = versions.getState().versions.find(({ outcome }) => outcome === 'replaced')!
+    expect(kept.edits).toEqual({ [FILE]: 'never checked' })
+    expect(versions.getState().restore(kept)).toBe('unconfirmed')
+  })
+
   it('leaves the learner free to restore what they have written since', async () => {
     const { stores, pass, reset } = await borrower()
     reset()

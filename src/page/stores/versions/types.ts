@@ -7,7 +7,7 @@ export interface Version {
   /** As in a draft: the differences from the lesson's own files. */
   edits: FileEdits
   /**
-   * `unchecked`: the checks could not run. `replaced`: the learner restored another version over these files. `backup`:
+   * `unchecked`: the checks could not run. `replaced`: the learner reset these files, or put others in their place. `backup`:
    * a backup had these files, and this browser had others.
    */
   outcome: 'passed' | 'failed' | 'unchecked' | 'replaced' | 'backup'

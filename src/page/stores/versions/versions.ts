@@ -19,6 +19,8 @@ interface VersionsState {
   load(): Promise<void>
   /** Keeps the files of a Check. `verdict` is null if the checks could not run. */
   keep(files: ProjectFiles, verdict: Verdict | null): Promise<void>
+  /** Keeps files that are being replaced, unless they are the starter or a version already. `at` is now by default. */
+  keepReplaced(files: ProjectFiles, at?: number): void
   /**
    * Replaces the learner's files as a loss that can be undone, and keeps the present ones as a version. `same`: they
    * are that version already. `held`: another tab is editing them. `unconfirmed`: [A22] the version is from before the
@@ -48,8 +50,8 @@ export function createVersions(
 
     const retry = retrier(ports.timers, store)
 
-    function add(version: Omit<Version, 'at'>): Promise<void> {
-      unstored = mergeVersions([{ ...version, at: ports.now() }], unstored)
+    function add(version: Omit<Version, 'at'>, at = ports.now()): Promise<void> {
+      unstored = mergeVersions([{ ...version, at }], unstored)
       show(get().versions, get().problem)
       return store()
     }
@@ -83,6 +85,11 @@ export function createVersions(
         const outcome = checks.length === 0 ? 'unchecked' : passed === checks.length ? 'passed' : 'failed'
         return add({ edits: computeFileEdits(start, files), outcome, passed, total: checks.length })
       },
+      keepReplaced(files, at) {
+        const edits = computeFileEdits(start, files)
+        if (Object.keys(edits).length > 0 && !get().versions.some((kept) => hasSameEdits(kept.edits, edits)))
+          void add({ edits, outcome: 'replaced', passed: 0, total: 0 }, at)
+      },
       restore(version) {
         const { files, hold, active, applyEdits: change } = workspace.getState()
         const restored = applyEdits(start, version.edits)
@@ -92,10 +99,7 @@ export function createVersions(
         if (!canEdit(hold)) return 'held'
         const own = progress.getState().byLesson[lessonId]
         if ((version.at ?? Infinity) < (own?.startedOver ?? 0) && canLoseUnaidedPass(own)) return 'unconfirmed'
-        const edits = computeFileEdits(start, files)
-        // Undo lasts only while the page is open.
-        if (Object.keys(edits).length > 0 && !get().versions.some((kept) => hasSameEdits(kept.edits, edits)))
-          void add({ edits, outcome: 'replaced', passed: 0, total: 0 })
+        get().keepReplaced(files)
         const shown = [active, ...paths].find((path) => paths.includes(path) && restored[path] !== undefined)
         change(changes, shown)
         return 'restored'

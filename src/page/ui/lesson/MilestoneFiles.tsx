@@ -66,7 +66,7 @@ export default function MilestoneFiles({ beginnings: { own, model } }: { beginni
             </>
           }
         >
-          You get {nameOf(chosen)}, and lose your edits in this milestone. You can undo this while the page is open.
+          You get {nameOf(chosen)}. Your edits in this milestone are kept as an earlier version.
         </Dialog>
       )}
     </section>

@@ -28,7 +28,7 @@ export default function TakeOverDialog({
       }
     >
       You have edited {plural(own, 'file')} in this lesson. Copying the shared files replaces
-      {own === 1 ? ' it' : ' them'}. You can undo this while the page is open.
+      {own === 1 ? ' it' : ' them'}. Your own work is kept as an earlier version.
     </Dialog>
   )
 }

@@ -126,7 +126,7 @@ function Changes({ changes, files, active }: { changes: Version['edits'] } & Pic
 }
 
 function resultOf({ outcome, passed, total }: Version): string {
-  if (outcome === 'replaced') return 'Before restoring'
+  if (outcome === 'replaced') return 'Before replacing'
   if (outcome === 'backup') return 'From a backup'
   return outcome === 'unchecked' ? 'No result' : `${passed} of ${total} passed`
 }

@@ -1,5 +1,6 @@
 import { useAppStores, useLessonStores, useProgress, useWorkspace, type LessonStores } from '../../stores/index.ts'
 import { needsFreshStart, startOver } from '../../stores/start-over.ts'
+import { keepReplaced } from '../../stores/versions/keep-replaced.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, plainToast } from '../design/index.ts'
 import { offerUndo } from './commands/undo.ts'
@@ -22,9 +23,11 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
   const edited = useWorkspace(countEdited)
   const isNew = useWorkspace((state) => state.start[state.active] === undefined)
   const reset = () => {
-    const { resetFile, resetAll } = workspace.getState()
-    if (what === 'file') resetFile(active)
-    else startOver(stores, progress, Date.now(), resetAll)
+    const { files, resetFile, resetAll } = workspace.getState()
+    if (what === 'file') {
+      keepReplaced(stores, files)
+      resetFile(active)
+    } else startOver(stores, progress, Date.now(), resetAll)
     const done =
       what === 'all'
         ? `All files are as they were ${when}.`
@@ -55,7 +58,7 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
         : isNew
           ? 'You added this file, so there is nothing to go back to.'
           : `It goes back to how it was ${when}.`}{' '}
-      You can undo this while the page is open.
+      {stores.versions ? 'Your work is kept as an earlier version.' : 'You can undo this while the page is open.'}
       {isFreshStart &&
         ' If you then pass without the solution or your earlier versions, the lesson counts as passed without the solution.'}
     </Dialog>
