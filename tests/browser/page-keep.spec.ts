@@ -89,6 +89,43 @@ test('the second tab on a lesson only reads, follows the first, and may take ove
   await expect(code(page)).toContainText('# from one')
 })
 
+test('[U96] [U97] the second tab takes over by itself, with the last words of one that has closed', async ({
+  page,
+  context,
+}) => {
+  // Only the journal has the words.
+  await page.addInitScript(() => {
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException('full', 'QuotaExceededError')
+    }
+  })
+  await openLesson(page)
+  const second = await context.newPage()
+  await openLesson(second)
+  await typeAtStart(second, '')
+  await typeAtStart(page, '# the last words')
+  await page.close()
+  await expect(second.getByText('Saved in this browser')).toBeVisible()
+  await expect(code(second)).toContainText('# the last words')
+})
+
+test('[U99] a connection to the database that is lost without an event is opened again', async ({ page }) => {
+  await openLesson(page)
+  await page.evaluate(() => {
+    const { transaction } = IDBDatabase.prototype
+    IDBDatabase.prototype.transaction = function (...args) {
+      if (this.name === 'faultline') {
+        IDBDatabase.prototype.transaction = transaction
+        this.close()
+      }
+      return transaction.apply(this, args)
+    }
+  })
+  await typeAtStart(page, '# kept')
+  await expect(page.getByText('Saved in this browser')).toBeVisible()
+  expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('journal')))).toEqual([])
+})
+
 test('two versions that could not hear of each other: nothing is overwritten until the learner chooses', async ({
   browser,
 }) => {
