@@ -32,7 +32,7 @@ const groups = (
     // The index shares these with a lesson, whose file it would otherwise need.
     [
       'course',
-      /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|use-unfinished|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
+      /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
     ],
     ['lesson', /page[\\/]ui[\\/]pages[\\/]LessonPage\.tsx$/],
     ['first-page', /page[\\/]ui[\\/]pages[\\/]CourseIndex\.tsx$/],

@@ -9,13 +9,13 @@ import { LessonEnd } from '../lesson/LessonEnd.tsx'
 import { Prose } from '../lesson/Prose.tsx'
 import { useReadingPlace } from '../lesson/reading-place.ts'
 import { ReportLink } from '../lesson/ReportLink.tsx'
-import { SitBar } from '../lesson/SitBar.tsx'
 import { lazyPart } from '../design/lazy.tsx'
 import styles from '../workbench/Pane.module.css'
 
 /** Most learners never open a folder of their own. */
 const FolderProse = lazyPart(async () => ({ default: (await import('./FolderProse.tsx')).FolderProse }))
 const MilestoneFiles = lazyPart(() => import('../lesson/MilestoneFiles.tsx'))
+const SitBar = lazyPart(() => import('../lesson/SitBar.tsx'))
 const ProjectPane = lazyPart(() => import('../playground/ProjectPane.tsx'))
 
 export function ProsePane() {
@@ -60,7 +60,13 @@ function TextPane() {
         )}
       </div>
       {rules}
-      {lesson.sitting === undefined ? <CheckBar /> : <SitBar />}
+      {lesson.sitting === undefined ? (
+        <CheckBar />
+      ) : (
+        <Suspense>
+          <SitBar />
+        </Suspense>
+      )}
     </div>
   )
 }

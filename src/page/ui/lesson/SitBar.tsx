@@ -10,7 +10,7 @@ import styles from './CheckBar.module.css'
  * Stands where Check stands in other lessons. Under it, the platform is free to play with; the clock runs only in the
  * sitting.
  */
-export function SitBar() {
+export default function SitBar() {
   const command = useCommand()
   const { id, minutes, sitting } = useLesson()
   const best = useProgress((progress) => progress.byLesson[id])
@@ -20,18 +20,21 @@ export function SitBar() {
   const noun = sitting?.count === 1 ? 'drill' : 'exam'
   const isOver = begun?.state === 'ended' || begun?.state === 'outdated'
   return (
-    <div className={styles.bar}>
-      <Button variant="primary" onPress={() => command('sit')}>
-        {isSitting || begun ? `${isOver ? 'Open' : 'Continue'} the ${noun}` : `Start the ${noun}…`}
-      </Button>
-      <div className={styles.outcome}>
-        {begun
-          ? sittingText(begun)
-          : best?.total
-            ? `Your best: ${best.points} of ${best.pointsMax}`
-            : `${minutes} minutes`}
+    <>
+      {begun && <p className={styles.clock}>{sittingText(begun)}</p>}
+      <div className={styles.bar}>
+        <Button variant="primary" onPress={() => command('sit')}>
+          {isSitting || begun ? `${isOver ? 'Open' : 'Continue'} the ${noun}` : `Start the ${noun}…`}
+        </Button>
+        <div className={styles.outcome}>
+          {begun
+            ? sittingText(begun)
+            : best?.total
+              ? `Your best: ${best.points} of ${best.pointsMax}`
+              : `${minutes} minutes`}
+        </div>
+        <Kbd keys="Ctrl+Enter" />
       </div>
-      <Kbd keys="Ctrl+Enter" />
-    </div>
+    </>
   )
 }
