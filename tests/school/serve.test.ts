@@ -160,8 +160,7 @@ it('[SC61] only the first start of a school of release 0.1 names the lessons tha
   fs.copyFileSync(released('school/school.backup'), at('old.backup'))
   expect(await faultline('restore old.backup --data old').ended).toBe(0)
   for (const isFirst of [true, false]) {
-    const serve = 'serve . --data old --port 0 --jobs 1'
-    const server = faultline(isFirst ? `${serve} ${await faultline(`${serve} --dry-run`).agreement()}` : serve)
+    const server = faultline('serve . --data old --port 0 --jobs 1')
     await server.origin()
     expect(server.output.includes('The course does not have it, so no gradebook shows'), server.output).toBe(isFirst)
     expect(await server.stop()).toBe(0)
