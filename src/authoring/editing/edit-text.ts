@@ -44,6 +44,15 @@ export const withLocked = (source: string, locked: readonly string[]): string =>
     else front.delete('locked')
   })
 
+/** Keeps a renamed folder locked, and those in it. */
+export function withRenamedLock(source: string, from: string, to: string): string {
+  const locked: unknown = parseDocument(FRONT.exec(source)?.[2] ?? '').get('locked')
+  const paths = isSeq(locked) ? locked.items.map(String) : []
+  const renamed = paths.map((path) => (`${path}/`.startsWith(`${from}/`) ? to + path.slice(from.length) : path))
+  if (renamed.every((path, i) => path === paths[i])) return source
+  return withFront(source, (front) => front.set('locked', front.createNode(renamed)))
+}
+
 export function withPoints(source: string, points: number): string {
   const end = findBodyStart(source)
   return source.slice(0, end).replace(/^(["']?points["']?\s*:\s*)\d+/m, `$1${points}`) + source.slice(end)

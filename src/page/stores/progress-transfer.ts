@@ -13,6 +13,7 @@ import type { Projects } from './playground/types.ts'
 import type { LessonProgress, StorePorts } from './ports.ts'
 import { readProgress, writeProgress, type ProgressFile } from './progress-file.ts'
 import type { ProgressStore } from './progress.ts'
+import { isSharedLessonId } from './reserved-lesson-ids.ts'
 import type { SettingsStore } from './settings.ts'
 import { readIncidents, recordIncident } from './sitting/incident-history.ts'
 import { addStudyDays, readStudyDays } from './study-days.ts'
@@ -87,7 +88,7 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   const restored: RestoreResult = {
     ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0, studyDays: 0 },
     ...{ puzzles: 0, versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
-    unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
+    unknown: [...named].filter((id) => !isSharedLessonId(id) && !app.cards.some((card) => card.id === id)),
     hasSettings: restoreSettings(file.settings, app.settings),
   }
   /** If one item cannot be stored, the others are still restored. */

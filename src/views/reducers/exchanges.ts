@@ -95,9 +95,6 @@ export const exchanges = reducer<ExchangesView>(
   },
 )
 
-export const duration = (exchange: Exchange): Ns | null =>
-  exchange.ended === null ? null : exchange.ended - exchange.sent
-
 export const hasFailed = (exchange: Exchange): boolean =>
   exchange.error !== null || (exchange.response !== null && exchange.response.status >= 500)
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MS } from '../../../src/lib/time.ts'
-import { duration, exchanges, hasFailed } from '../../../src/views/reducers/index.ts'
+import { exchanges, hasFailed } from '../../../src/views/reducers/index.ts'
 import { script } from './events.ts'
 
 const run = (s: ReturnType<typeof script>) => exchanges.apply(exchanges.create(), s.events)
@@ -12,7 +12,7 @@ describe('exchanges', () => {
     s.response(18, 20, a, 'client', 'orders', 201, { fault: 'f1' })
     const state = run(s)
     const exchange = state.byId.get(a)!
-    expect(duration(exchange)).toBe(10 * MS)
+    expect(exchange).toMatchObject({ sent: 10 * MS, ended: 20 * MS })
     expect(exchange).toMatchObject({ from: 'client', to: 'orders', fault: 'f1', error: null, seq: 0, endSeq: 1 })
     expect(state.byCommand.get('r1')).toBe(exchange)
     expect(hasFailed(exchange)).toBe(false)

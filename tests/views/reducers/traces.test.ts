@@ -175,4 +175,14 @@ describe('[U14] the traces of a run', () => {
     expect(roots[0]!.children[0]).toMatchObject({ start: 2 * MS, arrived: 20 * MS, end: 30 * MS, error: 'sent back' })
     expect(roots[0]!.children[1]).toMatchObject({ start: 40 * MS, end: null })
   })
+
+  it('[U119] that go through RabbitMQ’s default exchange are named after their queue', () => {
+    const s = lab()
+    const message = { system: 'rabbitmq' as const, message: 1, channel: '' }
+    const body = { text: '', size: 0 }
+    s.add(2, 'kafka', 'bus.produce', { ...message, from: 'orders', routing: 'emails', key: null, headers: [], body })
+    s.add(20, 'kafka', 'bus.deliver', { ...message, to: 'stock', queue: 'emails', attempt: 1 })
+    s.add(30, 'kafka', 'bus.ack', { ...message, from: 'stock', queue: 'emails', outcome: 'ack' })
+    expect(run(s).spans.map(({ name }) => name)).toEqual(['emails'])
+  })
 })

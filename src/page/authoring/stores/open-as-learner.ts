@@ -10,20 +10,23 @@ import { openOwnRun } from '../../stores/own-run.ts'
 import { openPackages } from '../../stores/packages.ts'
 import { autosaveWorkspace, loadDraft, NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
 import { createProgress } from '../../stores/progress.ts'
+import { isSharedLessonId } from '../../stores/reserved-lesson-ids.ts'
 import { buildSharePath } from '../../stores/share-link.ts'
 import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
 import { createWorkspace } from '../../stores/workspace.ts'
 import type { Authoring } from './authoring.ts'
+import { carryOverDraft } from './earlier-copy.ts'
 
 /**
- * [AU11] The page's stores as a lesson from outside the course sees them. Its results last as long as it is open, and
- * reach neither the learner's progress nor a school or a platform.
+ * [AU11] The page's stores as a lesson from outside the course sees them. Its results reach neither a certificate nor a
+ * school or a platform. [AU22] With `isKept`, they are stored in this browser, under an id that no course has.
  */
-export function createIsolatedStores({ app, ports }: Authoring): AppStores {
-  const progress = createProgress({ load: async () => [], save: async () => {} }, ports.now)
-  progress.setState({ loaded: true })
+export function createIsolatedStores({ app, ports }: Authoring, isKept: boolean): AppStores {
+  const load = async () => (await ports.progress.load()).filter(({ lessonId }) => isSharedLessonId(lessonId))
+  const storage = isKept ? { ...ports.progress, load } : { load: async () => [], save: async () => {} }
+  const progress = createProgress(storage, ports.now, [], ports.timers)
   const { schoolWork: _schoolWork, ...rest } = app
-  return { ...rest, progress, answers: null, school: null, platform: null }
+  return { ...rest, progress, answers: isKept ? app.answers : null, school: null, platform: null }
 }
 
 interface Visit {
@@ -32,6 +35,20 @@ interface Visit {
   files: Files
   /** Whether the learner's files are saved in this browser. */
   isKept: boolean
+}
+
+/** [AU22] A copy with a corrected starter begins with the work and the results of the one before it. */
+async function loadWork(
+  lesson: Lesson,
+  progress: AppStores['progress'],
+  ports: StorePorts,
+): ReturnType<typeof loadDraft> {
+  const own = await loadDraft(lesson.id, ports)
+  const earlier = own.draft === null ? await carryOverDraft(lesson, ports) : null
+  if (earlier === null) return own
+  const result = progress.getState().byLesson[earlier.from]
+  if (result !== undefined) await progress.getState().merge([{ ...result, lessonId: lesson.id }])
+  return { ...own, draft: earlier.draft, stored: earlier.isStored ? earlier.draft : null }
 }
 
 /** Opens a lesson that the course does not have, as a learner gets it. */
@@ -44,7 +61,7 @@ export async function openAsLearner(
   const { settings, progress } = visit.app
   const links = await authoring.ports.links()
   const { sitting: _sitting, runtime: _runtime, ...given } = loaded.lesson
-  // No lesson of a course has this id. A corrected copy keeps the work, unless its starter has changed.
+  // No lesson of a course has this id.
   const lesson: Lesson = { ...given, id: `shared/${given.id.split('/')[1]}~${links.computeFilesDigest(given.start)}` }
   let lock = pickPackageLock(visit.files)
   const ports: StorePorts = {
@@ -52,7 +69,8 @@ export async function openAsLearner(
     readLab: (files) => authoring.ports.readLab({ ...files, ...lock }),
     loadWorld: () => authoring.ports.loadWorld(loaded.worldOf ?? ''),
   }
-  const { draft = null, stored = null, problem = '' } = visit.isKept ? await loadDraft(lesson.id, ports) : {}
+  await progress.getState().load()
+  const { draft = null, stored = null, problem = '' } = visit.isKept ? await loadWork(lesson, progress, ports) : {}
   const workspace = createWorkspace(lesson, draft)
   if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
   const from = { stored, restored: draft !== stored, tab: ports.newId() }

@@ -6,9 +6,12 @@ import {
   type Focus,
   type BaseLayers,
 } from '../../../authoring/editing/editor-files.ts'
+import { renameInDraft } from '../../../authoring/editing/rename-file.ts'
 import { computeFileEdits, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { createWorkspace, type Loss, type WorkspaceStore } from '../../stores/workspace.ts'
+import { isWithin, pathProblem } from '../../stores/files.ts'
+import type { UndoableWorkspace } from '../../stores/undo-loss.ts'
+import { canEdit, createWorkspace, type Loss, type WorkspaceStore } from '../../stores/workspace.ts'
 
 interface Source {
   folder: WorkspaceStore
@@ -27,7 +30,7 @@ const BELOW = { starter: 'the template', solution: 'the starter', mutant: 'the s
 export function showFiles(
   lesson: Lesson,
   { folder, view, write, show, tell }: Source,
-): { workspace: WorkspaceStore; refresh(): void } {
+): { workspace: WorkspaceStore & UndoableWorkspace; refresh(): void } {
   const present = (): Files => buildEditorFiles(folder.getState().files, view().focus, view().ground)
   let shown = present()
   const workspace = createWorkspace({ ...lesson, start: shown }, null)
@@ -52,12 +55,27 @@ export function showFiles(
 
   // Undo returns to the version in which the files were lost, so that the solution's text never lands in the starter.
   const lostIn = new WeakMap<Loss, Focus>()
+  function showVersionOf(loss: Loss): void {
+    const focus = lostIn.get(loss)!
+    if (!isSameFocus(focus, view().focus)) show(focus)
+  }
   const { bringBack } = workspace.getState()
   workspace.setState({
     bringBack(loss) {
-      const focus = lostIn.get(loss)!
-      if (!isSameFocus(focus, view().focus)) show(focus)
+      showVersionOf(loss)
       return bringBack(loss)
+    },
+    rename(from, to) {
+      const { files, open, active, hold } = workspace.getState()
+      if (from === to || !canEdit(hold)) return ''
+      const edits =
+        pathProblem(to, files) || renameInDraft(folder.getState().files, view().focus, view().ground, { from, to })
+      if (typeof edits === 'string') return edits
+      write(edits)
+      refresh()
+      const moved = (path: string) => (isWithin(path, from) ? to + path.slice(from.length) : path)
+      workspace.setState({ open: open.map(moved), active: moved(active) })
+      return ''
     },
   })
 
@@ -71,9 +89,11 @@ export function showFiles(
     if (refusal === '') write(toDraftEdits(draft, focus, ground, edits))
     refresh()
     const back = Object.keys(edits).filter((path) => edits[path] === null && Object.hasOwn(shown, path))
+    // The file of the version below is no later edit, about which Undo would have to ask.
+    for (const path of back) if (lost.at(-1)?.after[path] === null) lost.at(-1)!.after[path] = shown[path]!
     if (refusal !== '') tell(refusal)
     else if (back.length > 0) tell(`${back.join(', ')}: this version now has the same as ${BELOW[focus.kind]}.`)
   })
   refresh()
-  return { workspace, refresh }
+  return { workspace: Object.assign(workspace, { showVersionOf }), refresh }
 }

@@ -43,7 +43,7 @@ const page = async () => ({ default: Page })
 /** Shows a lesson from outside the course in the learners' own page, under a banner that stays. */
 export function AsLearner({ folder, draftId, about, actions, failed }: AsLearnerProps) {
   const authoring = useAuthoring()
-  const app = useMemo(() => createIsolatedStores(authoring), [authoring])
+  const app = useMemo(() => createIsolatedStores(authoring, draftId === undefined), [authoring, draftId])
   const open = useCallback(async () => {
     const isOwn = draftId !== undefined
     const [given, library] = await Promise.all([

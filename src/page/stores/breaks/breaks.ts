@@ -15,7 +15,7 @@ import { mergeSentRequests, type SentRequest } from './sent-requests.ts'
 import { SWARM_FILE } from './set-up.ts'
 import { showRecording } from './show-recording.ts'
 import { newCheckPath, starterCheck } from './starter-check.ts'
-import { isEditedSince, type BreaksState, type BreaksStore, type ProjectFailure } from './state.ts'
+import { isNoBug, isEditedSince, type BreaksState, type BreaksStore, type ProjectFailure } from './state.ts'
 
 /** One press searches for this many runs, or for a minute if that comes first. */
 const BUDGET = { runs: 50, ms: 60_000 }
@@ -256,8 +256,7 @@ export function createBreaks(
 }
 
 /** What fails without any fault comes first, and status 500 during an outage, which is no bug, last. */
-const rankOf = ({ drawn, rule, trial }: Finding): number =>
-  drawn.length === 0 ? 0 : rule === 'unhandled' && trial.rest !== undefined ? 2 : 1
+const rankOf = (finding: Finding): number => (finding.drawn.length === 0 ? 0 : isNoBug(finding) ? 2 : 1)
 
 const shortened = (text: string): string =>
   text.length > MAX_FAILURE_LENGTH ? `${text.slice(0, MAX_FAILURE_LENGTH - 1)}…` : text

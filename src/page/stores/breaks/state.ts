@@ -16,6 +16,10 @@ export interface ProjectFailure {
   retried: 'trying' | 'gone' | 'changed' | 'still' | null
 }
 
+/** Status 500 during an outage could be a better response, but is no bug. */
+export const isNoBug = ({ drawn, rule, trial }: Finding): boolean =>
+  drawn.length > 0 && rule === 'unhandled' && trial.rest !== undefined
+
 /** The set-up steps and the headers of swarm.yaml, one on each line. */
 export interface SetUp {
   before: string

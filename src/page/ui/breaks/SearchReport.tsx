@@ -10,6 +10,7 @@ import { TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
 import { Endpoints } from './Endpoints.tsx'
 import { FoundItem } from './FoundItem.tsx'
 import { withManualLinks } from '../design/manual-links.tsx'
+import { meaningOf, verdictOf } from './verdict.ts'
 import styles from './Breaks.module.css'
 
 const PHASES: Record<BreaksState['phase'], string> = {
@@ -88,18 +89,6 @@ export function SearchReport({ breaks }: { breaks: BreaksStore }) {
       )}
     </>
   )
-}
-
-const meaningOf = ({ found, runs, plan }: BreaksState) =>
-  found.length > 0 ? 'failed' : runs === 0 || plan?.failedChecks.length ? 'degraded' : 'healthy'
-
-/** Changes only when there is news, because screen readers announce it. */
-function verdictOf({ status, found, runs }: BreaksState): string {
-  if (status === 'idle') return ''
-  if (found[0]?.finding.drawn.length === 0) return 'Your project fails without any fault.'
-  if (found.length > 0) return `Found ${countText(found.length, 'way')} to break it.`
-  if (status === 'searching') return 'No failure so far.'
-  return runs === 0 ? 'Stopped before the first run.' : `Nothing broke in ${countText(runs, 'run')}.`
 }
 
 function Tried({

@@ -59,7 +59,8 @@ export default function DiffView({
       ...(isBrief && { hideUnchangedRegions: { enabled: true, contextLineCount: 2 }, diffWordWrap: 'on' }),
       ...labels,
     })
-    editor.setModel({ original, modified })
+    const comparison = editor.createViewModel({ original, modified })
+    editor.setModel(comparison)
     const compared = editor.onDidUpdateDiff(() => {
       compared.dispose()
       if (line === undefined) editor.revealFirstDiff()
@@ -70,6 +71,8 @@ export default function DiffView({
     return () => {
       compared.dispose()
       editor.dispose()
+      // The editor would cancel a running comparison only later, when it has already failed for lack of its models.
+      comparison.dispose()
       original.dispose()
       modified.dispose()
     }

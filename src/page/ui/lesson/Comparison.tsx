@@ -155,7 +155,7 @@ function Pane({ title, note, before, after, labels, children }: PaneProps) {
             <DiffView path={path} before={was} after={is} labels={labels} isBrief line={line} />
           </Suspense>
         ) : (
-          <FileComparison path={path} mine={before[path] ?? ''} theirs={after[path] ?? ''} whose="The changed" />
+          <FileComparison path={path} mine={before[path]} theirs={after[path]} whose="The changed" />
         )}
       </div>
     </section>

@@ -26,9 +26,7 @@ export default function SolutionDialog({ onClose }: { onClose(): void }) {
           items={paths.map((id) => ({
             id,
             title: id,
-            content: (
-              <FileComparison path={id} mine={files[id] ?? ''} theirs={solution[id] ?? ''} whose="The solution’s" />
-            ),
+            content: <FileComparison path={id} mine={files[id]} theirs={solution[id]} whose="The solution’s" />,
           }))}
         />
       )}

@@ -53,8 +53,8 @@ function Diff({ path, before, after }: Change) {
   return (
     <FileComparison
       path={path}
-      mine={before ?? ''}
-      theirs={after ?? ''}
+      mine={before}
+      theirs={after}
       whose="The deployment’s"
       labels={[before === null ? 'Before (no file)' : 'Before', after === null ? 'After (deleted)' : 'After']}
     />

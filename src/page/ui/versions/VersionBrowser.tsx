@@ -111,8 +111,8 @@ function Changes({ changes, files, active }: { changes: Version['edits'] } & Pic
         content: (
           <FileComparison
             path={path}
-            mine={files[path] ?? ''}
-            theirs={changes[path] ?? ''}
+            mine={files[path]}
+            theirs={changes[path]}
             whose="This version’s"
             labels={[
               files[path] === undefined ? 'Now: no such file' : 'Your file now',

@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
-import { isSameContent, type FileContent } from '../../../contract/files.ts'
+import type { FileContent } from '../../../contract/files.ts'
 import { Skeleton } from '../design/index.ts'
-import { describeBinary } from '../editor/binary.ts'
+import { compareInWords } from './compare-in-words.ts'
 import { lazyPart } from '../design/lazy.tsx'
 import styles from './FileComparison.module.css'
 
@@ -16,30 +16,17 @@ export function FileComparison({
   labels = ['Your file', `${whose} file`],
 }: {
   path: string
-  mine: FileContent
-  theirs: FileContent
+  /** Null or undefined if that version has no such file. */
+  mine: FileContent | null | undefined
+  theirs: FileContent | null | undefined
   whose: string
   labels?: readonly [string, string]
 }) {
-  if (isSameContent(mine, theirs))
-    return (
-      <p className={styles.same}>
-        Your {path} is the same as {whose.charAt(0).toLowerCase() + whose.slice(1)}.
-      </p>
-    )
-  if (typeof mine === 'object' || typeof theirs === 'object') {
-    return (
-      <p className={styles.same}>
-        {path} differs, and cannot be shown as text. Yours: {describe(mine)}. {whose}: {describe(theirs)}.
-      </p>
-    )
-  }
+  const words = compareInWords(path, mine ?? null, theirs ?? null, whose)
+  if (words !== null) return <p className={styles.same}>{words}</p>
   return (
     <Suspense fallback={<Skeleton lines={8} label="Loading the comparison" />}>
-      <DiffView path={path} before={mine} after={theirs} labels={labels} />
+      <DiffView path={path} before={(mine ?? '') as string} after={(theirs ?? '') as string} labels={labels} />
     </Suspense>
   )
 }
-
-const describe = (file: FileContent): string =>
-  typeof file === 'object' ? describeBinary(file) : file === '' ? 'no file' : 'text'

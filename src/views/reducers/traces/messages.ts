@@ -33,14 +33,16 @@ const UNWANTED: Record<string, string> = { nack: 'sent back', reject: 'rejected'
 const keyOf = ({ process, message }: BusEvent): string => `${process} ${message}`
 
 function produce(state: TracesView, event: EventOf<'bus.produce'>): void {
-  const { from, process, seq, t, channel, aside } = event
+  const { from, process, seq, t, channel, routing, aside } = event
   const span = attachSpan(
     state,
     beginSpan(state, 'message', { from, to: process }, { seq, start: t }),
     findParentSpan(state, from, t, { aside, isLoose: true }),
   )
+  // [U119] RabbitMQ's default exchange has no name, and its routing key is the name of a queue.
+  const name = channel || routing || 'default exchange'
   // Whether anybody wants the message is not known yet.
-  Object.assign(span, { name: channel, sentSeq: seq, end: t, endSeq: seq })
+  Object.assign(span, { name, sentSeq: seq, end: t, endSeq: seq })
   state.messages.set(keyOf(event), { first: span, readers: new Map() })
 }
 

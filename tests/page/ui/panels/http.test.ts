@@ -149,6 +149,18 @@ describe('history', () => {
 })
 
 describe('the calls of an exchange', () => {
+  it('[U118] take as long as in Traces, which includes connecting', () => {
+    const s = script()
+    const outer = s.request(0, 1, 'client', 'orders')
+    const link = { conn: 50, from: 'orders', to: 'payments', port: 8002 }
+    s.add(2, 'orders', 'net.connect', link)
+    s.add(6002, 'orders', 'net.established', link)
+    const inner = s.request(6002, 9002, 'orders', 'payments', { conn: 50 })
+    s.response(9002, 12_002, inner, 'orders', 'payments')
+    const state = exchanges.apply(exchanges.create(), s.events)
+    expect(callLines(state.byId.get(outer)!, state).map(({ took }) => took)).toEqual([12 * SECOND])
+  })
+
   it('are told in order, with those that never connected', () => {
     const s = script()
     const outer = s.request(0, 1, 'client', 'orders')

@@ -23,7 +23,7 @@ export default function ConflictDialog({
         items={conflicts.map(({ path: id, theirs }) => ({
           id,
           title: id,
-          content: <FileComparison path={id} mine={files[id] ?? ''} theirs={theirs ?? ''} whose="The folder’s" />,
+          content: <FileComparison path={id} mine={files[id]} theirs={theirs} whose="The folder’s" />,
         }))}
       />
     </Dialog>

@@ -67,12 +67,12 @@ function OneFile({ correction }: { correction: Correction }) {
       </p>
       <div className={styles.comparison}>
         {kind === 'touches' ? (
-          <FileComparison path={path} mine={mine ?? ''} theirs={after ?? ''} whose="The corrected lesson’s" />
+          <FileComparison path={path} mine={mine} theirs={after} whose="The corrected lesson’s" />
         ) : (
           <FileComparison
             path={path}
-            mine={before ?? ''}
-            theirs={after ?? ''}
+            mine={before}
+            theirs={after}
             whose="The corrected lesson’s"
             labels={['Before the correction', 'After the correction']}
           />

@@ -4,7 +4,6 @@ import { useLessonStores } from '../../../stores/index.ts'
 import {
   listChildSpans,
   durationText,
-  duration,
   isOver,
   responseText,
   fingerprintStatement,
@@ -43,7 +42,7 @@ export function callLines(exchange: Exchange, exchanges: ExchangeLookup, stateme
   const calls = exchange.children
     .map((id) => exchanges.byId.get(id))
     .filter((child) => child !== undefined)
-    .map(ofCall)
+    .map((call) => ofCall(call, exchange))
   const attempts = exchange.attempts
     .filter(({ to }) => !statements.some((line) => line.to === to))
     .map((attempt) => ofAttempt(attempt, exchange.ended !== null))
@@ -78,14 +77,20 @@ export function statementLines(request: Span, now: Ns): CallLine[] {
     })
 }
 
-const ofCall = (call: Exchange): CallLine => ({
+/** [U118] A call takes as long as its caller waits, so it includes the connection that was opened for it. */
+function tookOf({ seq, sent, ended }: Exchange, parent: Exchange): Ns | null {
+  const connection = parent.used.find(({ usedSeq }) => usedSeq === seq)
+  return ended === null ? null : ended - (connection?.t ?? sent)
+}
+
+const ofCall = (call: Exchange, parent: Exchange): CallLine => ({
   key: `e${call.id}`,
   from: call.from,
   to: call.to,
   what: `${call.request.method} ${call.request.path}`,
   result: call.response ? responseText(call.response) : (call.error ?? 'waiting'),
   failed: call.error !== null,
-  took: duration(call),
+  took: tookOf(call, parent),
   seq: call.seq,
   t: call.request.t,
 })

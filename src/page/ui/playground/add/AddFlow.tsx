@@ -2,6 +2,7 @@ import { useRef, useState } from 'react'
 import type { AddKind, AddPlan, Scaffold } from '../../../../contract/scaffold.ts'
 import { useLessonStores, useWorkspace, type Loss } from '../../../stores/index.ts'
 import { plainToast } from '../../design/index.ts'
+import { undoOrAsk } from '../../workbench/commands/undo.ts'
 import { sendWhenUp } from '../../workbench/ensure-lab.ts'
 import { AddDialog } from './AddDialog.tsx'
 import { Added } from './Added.tsx'
@@ -38,15 +39,11 @@ export function AddFlow({ scaffold, kind, onClose }: AddFlowProps) {
     onClose()
     void restart()
   }
-  const undo = ({ object, loss }: Addition) => {
-    const problem = workspace.getState().bringBack(loss)
-    const { lost: left } = workspace.getState()
-    if (problem !== '' || left.includes(loss)) return plainToast(problem || 'Another tab is editing these files.')
-    const hadEdits = left.length === lost.length
-    const wayBack = ' To get your later edits back, choose “Undo replacing” in the command palette.'
-    plainToast(`Removed ${object}.${hadEdits ? wayBack : ''}`)
-    void restart()
-  }
+  const undo = ({ object, loss }: Addition) =>
+    void undoOrAsk(workspace, loss, plainToast, () => {
+      plainToast(`Removed ${object}.`)
+      void restart()
+    })
 
   // After an undo, the addition before it is the latest again.
   const latest = additions.findLast(({ loss }) => lost.includes(loss))

@@ -1,11 +1,8 @@
-import type { Loss, WorkspaceState } from '../../../stores/index.ts'
+import type { Loss } from '../../../stores/index.ts'
+import { undoLoss, type UndoableWorkspace as Workspace } from '../../../stores/undo-loss.ts'
 
 /** Shows a short message about what was done, with a button for the next action. */
 export type ShowToast = (words: string, action?: { title: string; run(): void }) => void
-
-interface Workspace {
-  getState(): WorkspaceState
-}
 
 /** Deletes a file or a folder, and says how to get it back. */
 export function deleteFile(workspace: Workspace, path: string, tell: ShowToast): void {
@@ -35,14 +32,30 @@ export function listUndoCommands(workspace: Workspace, tell: ShowToast) {
 }
 
 function bringBack(workspace: Workspace, loss: Loss, tell: ShowToast): void {
+  const names = namesOf(loss)
+  const words =
+    names.length === 0 ? `Removed ${addedBy(loss)}.` : `${nameOf(loss)} ${names.length === 1 ? 'is' : 'are'} back.`
+  void undoOrAsk(workspace, loss, tell, () => tell(words))
+}
+
+/** [PG25] Undoes a loss, and asks first if that would take away later edits. */
+export async function undoOrAsk(
+  workspace: Workspace,
+  loss: Loss,
+  tell: ShowToast,
+  onDone: () => void,
+  isAgreed = false,
+): Promise<void> {
   // The loss may have been undone in the palette while the notice is still shown.
   if (!workspace.getState().lost.includes(loss)) return
-  const problem = workspace.getState().bringBack(loss)
-  if (problem !== '') tell(`Cannot bring back ${nameOf(loss)}: ${problem}`)
-  else if (workspace.getState().lost.includes(loss))
-    tell('Another tab is editing these files. Choose “Edit here” first.')
-  else if (namesOf(loss).length === 0) tell(`Removed ${addedBy(loss)}.`)
-  else tell(`${nameOf(loss)} ${namesOf(loss).length === 1 ? 'is' : 'are'} back.`)
+  const result = await undoLoss(workspace, loss, { isAgreed })
+  if (result.kind === 'done') onDone()
+  else if (result.kind === 'refused') tell(`Nothing was undone. ${result.why}`)
+  else
+    tell(`Undoing this would also take away your later edits of ${result.paths.join(', ')}.`, {
+      title: 'Undo anyway',
+      run: () => void undoOrAsk(workspace, loss, tell, onDone, true),
+    })
 }
 
 /** Returns the files that had content before the loss. */
