@@ -3,7 +3,10 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { codingSteps } from '../../src/course/diff/coding-steps.ts'
 import { loadLessons } from '../../src/course/lesson/load.ts'
+import { toLessonCard } from '../../src/course/lesson/page-modules.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
+import { summariseProgress } from '../../src/page/ui/course/next-lesson.ts'
+import { listPaths } from '../../src/page/ui/course/paths.ts'
 import { estimateOf, estimatesOfStages, linesToWrite, statedMinutes } from '../../tools/lesson-minutes/estimate.ts'
 
 const all = (await loadLessons(ROOT)).map(({ lesson, folder }) => ({
@@ -35,6 +38,17 @@ it('[D41] no lesson of the core path exceeds 45 minutes, and no stage of a miles
 
 it('[D41] the core path takes at most 30 hours, with its exam', () => {
   expect(core.reduce((sum, { lesson }) => sum + lesson.minutes, 0)).toBeLessThanOrEqual(30 * 60)
+})
+
+it('[D41] the README gives the numbers of lessons and hours that the site shows', () => {
+  const readme = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8').replaceAll(/\s+/g, ' ')
+  const cards = all.map(({ lesson }) => toLessonCard(lesson))
+  for (const { title, length } of listPaths(cards))
+    expect.soft(readme).toContain(`${title} has ${length.replace(',', ' and takes')}`)
+  for (const own of Map.groupBy(cards, ({ part }) => part.id).values()) {
+    const [{ order, title }, { lessons, minutes }] = [own[0]!.part, summariseProgress(own, {})]
+    expect.soft(readme).toContain(`| ${order}. ${title} | ${lessons} | ${(minutes / 60).toFixed(1)} |`)
+  }
 })
 
 it('[D40] no step of the core path asks for more than 30 lines', () => {
