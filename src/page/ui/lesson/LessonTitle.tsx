@@ -5,6 +5,18 @@ import type { Lesson } from '../../../contract/lesson.ts'
 import { useAppStores } from '../../stores/index.ts'
 import styles from '../workbench/Header.module.css'
 
+/** A name that is cut to "4…" says nothing, so its room goes to the lesson's title. */
+function hideUnlessWhole(part: HTMLElement): () => void {
+  const fit = () => {
+    part.hidden = false
+    part.hidden = part.scrollWidth > part.clientWidth
+  }
+  const observer = new ResizeObserver(fit)
+  observer.observe(part.parentElement!)
+  void document.fonts.ready.then(fit)
+  return () => observer.disconnect()
+}
+
 export function LessonTitle({
   lesson: { id, part, title },
   children,
@@ -15,7 +27,7 @@ export function LessonTitle({
   const place = placeText(useAppStores().cards, id, usePathName())
   return (
     <div className={styles.crumbs}>
-      <span className={styles.part} title={part.title}>
+      <span key={title} ref={hideUnlessWhole} className={styles.part} title={part.title}>
         {part.order > 0 ? `${part.order} ${part.title}` : part.title}
       </span>
       <span className={styles.slash} aria-hidden="true">
