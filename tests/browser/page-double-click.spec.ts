@@ -46,3 +46,18 @@ test('[U105] quick clicks on one button all count', async ({ page }) => {
   await toggle.dblclick()
   await expect(toggle).toHaveAttribute('aria-expanded', before!)
 })
+
+test('[U109] a project is deleted only once that is confirmed', async ({ page }) => {
+  await openLesson(page, LESSON)
+  await button(page, 'Open a copy in the playground').click()
+  await page.getByRole('link', { name: 'Playground' }).click()
+  const remove = page.getByRole('button', { name: /^Delete ./ })
+  await remove.click()
+  await clickAgain(button(page, 'Delete'))
+  await button(page, 'Keep it').click()
+  await page.reload()
+  await remove.click()
+  await button(page, 'Delete').click()
+  await expect(button(page, 'Undo')).toBeFocused()
+  await expect(remove).toHaveCount(0)
+})

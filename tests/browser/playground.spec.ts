@@ -39,6 +39,7 @@ test('[PG1] [PG2] a copy of a lesson runs, is checked, and is kept under its nam
 
   await page.getByRole('link', { name: 'Playground' }).click()
   await page.getByRole('button', { name: 'Delete My <shop>' }).click()
+  await page.getByRole('button', { name: 'Delete', exact: true }).click()
   await expect(page.getByRole('link', { name: /^My <shop>/ })).toBeHidden()
   await page.getByRole('button', { name: 'Undo' }).click()
   await page.getByRole('link', { name: /^My <shop>/ }).waitFor()

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores, type Project, type ProjectCard, type Projects } from '../../stores/index.ts'
+import { Dialog } from '../design/Dialog.tsx'
 import { Button, IconButton } from '../design/index.ts'
 import styles from './ProjectList.module.css'
 
@@ -14,13 +15,14 @@ const KINDS = {
   lesson: { title: 'Your drafts', plural: 'drafts', address: '/write' },
 }
 
-/** The learner's projects, or an author's drafts. A deletion can be undone as long as the list is shown. */
+/** The learner's projects, or an author's drafts. [U109] A deletion can be undone only while the list is shown, so it asks first. */
 export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
   const { title, plural, address } = KINDS[kind ?? 'project']
   const { projects, schoolWork } = useAppStores()
   const atSchool = kind === 'lesson' ? schoolWork?.lessonDrafts : undefined
   const [cards, setCards] = useState<ProjectCard[] | null>(null)
   const [deleted, setDeleted] = useState<Project[]>([])
+  const [doomed, setDoomed] = useState<Pick<ProjectCard, 'id' | 'name'> | null>(null)
   const [problem, setProblem] = useState('')
   const change = useCallback(
     async (work?: (all: Projects) => Promise<void>) => {
@@ -82,7 +84,7 @@ export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
             <IconButton label={`Duplicate ${name}`} onPress={() => void duplicate(id)}>
               <Copy />
             </IconButton>
-            <IconButton label={`Delete ${name}`} onPress={() => void remove(id)}>
+            <IconButton label={`Delete ${name}`} onPress={() => setDoomed({ id, name })}>
               <Trash2 />
             </IconButton>
           </li>
@@ -98,6 +100,29 @@ export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
           </p>
         ))}
       </div>
+      {doomed !== null && (
+        <DeleteQuestion name={doomed.name} onDelete={() => void remove(doomed.id)} onClose={() => setDoomed(null)} />
+      )}
     </section>
+  )
+}
+
+function DeleteQuestion({ name, onDelete, onClose }: { name: string; onDelete(): void; onClose(): void }) {
+  const confirm = () => {
+    onClose()
+    onDelete()
+  }
+  const actions = (
+    <>
+      <Button onPress={onClose}>Keep it</Button>
+      <Button variant="danger" onPress={confirm}>
+        Delete
+      </Button>
+    </>
+  )
+  return (
+    <Dialog title={`Delete ${name}?`} role="alertdialog" isOpen onClose={onClose} actions={actions}>
+      All of its files are deleted. You can undo this only until you leave or reload this page.
+    </Dialog>
   )
 }
