@@ -6,6 +6,7 @@ import { tryWebStorage } from '../stores/persist/storage.ts'
 import { App } from '../ui/App.tsx'
 import { dropStrayClicks } from '../ui/common/double-clicks.ts'
 import { loadCourseIndex } from '../ui/pages/LazyCourseIndex.tsx'
+import { keepFocus } from '../ui/common/keep-focus.ts'
 import { composeApp } from './composition-root.ts'
 import { isIsolatedPage } from './offline/isolated-address.ts'
 import { registerServiceWorker } from './offline/register.ts'
@@ -21,6 +22,7 @@ if (import.meta.env.DEV) await (await import('../mocks/in-page.ts')).mockFromAdd
 const forPlatform = document.querySelector<HTMLMetaElement>('meta[name="learning-platform"]')
 
 async function show(): Promise<void> {
+  keepFocus()
   // If this fails, the index tries again and reports it.
   const index = location.hash.startsWith('#/lesson/') ? null : loadCourseIndex().catch(() => {})
   const platform = forPlatform === null ? undefined : await (await import('./lms/open.ts')).connect(forPlatform)

@@ -1,6 +1,7 @@
 import { CircleCheck, CircleDashed, CircleX, FileQuestion, TriangleAlert } from 'lucide-react'
 import { useEffect, useRef, type ReactNode } from 'react'
 import { classes } from '../design/classes.ts'
+import { isFocusFree } from '../common/keep-focus.ts'
 import styles from './verify.module.css'
 
 export const OUTCOMES = {
@@ -17,7 +18,7 @@ export function Verdict({ outcome, children }: { outcome: keyof typeof OUTCOMES;
   const heading = useRef<HTMLHeadingElement>(null)
   // The button that led to this answer may be gone, and the focus with it.
   useEffect(() => {
-    if (document.activeElement === document.body) heading.current!.focus({ preventScroll: true })
+    if (isFocusFree()) heading.current!.focus({ preventScroll: true })
   }, [outcome])
   return (
     <div className={classes(styles.verdict, styles[outcome])}>

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import { useRoute } from 'wouter'
+import { isFocusFree } from './keep-focus.ts'
 
 /**
  * Focuses the page's heading if the link that led here has gone, and the focus with it. Screen readers then name the
@@ -9,7 +10,7 @@ export function useFocusOnArrival(): void {
   const [isIndex] = useRoute('/')
   useEffect(() => {
     const heading = document.querySelector('h1')
-    if (heading === null || !navigator.userActivation?.hasBeenActive || document.activeElement !== document.body) return
+    if (heading === null || !navigator.userActivation?.hasBeenActive || !isFocusFree()) return
     heading.tabIndex = -1
     heading.focus({ preventScroll: isIndex })
   }, [isIndex])

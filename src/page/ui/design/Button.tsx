@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from 'react'
+import { useState, type ComponentProps, type ReactNode } from 'react'
 import { classes } from './classes.ts'
 import { Tooltip } from './Tooltip.tsx'
 import styles from './Button.module.css'
@@ -22,12 +22,16 @@ export function Button({
   className,
   ...rest
 }: ButtonProps) {
+  // [U108] A disabled element loses the focus, so a button that has it is only marked as disabled.
+  const [hasFocus, setHasFocus] = useState(false)
   return (
     <button
       type="button"
       {...rest}
-      disabled={isDisabled}
-      onClick={() => onPress?.()}
+      {...(isDisabled && (hasFocus ? { 'aria-disabled': true, 'data-disabled': true } : { disabled: true }))}
+      onFocusCapture={() => setHasFocus(true)}
+      onBlurCapture={() => setHasFocus(false)}
+      onClick={(event) => (isDisabled ? event.preventDefault() : onPress?.())}
       className={classes(styles.button, styles[variant], styles[size], className)}
     >
       {icon}

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { isFocusFree } from '../common/keep-focus.ts'
 
 /**
  * The start of a text whose title is in the page's header. It gets the focus when the page opens, so that the keyboard
@@ -8,7 +9,7 @@ export function OpeningHeading({ title }: { title: string }) {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     // Do not take the focus if the reader is already using another part of the page.
-    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true })
+    if (isFocusFree()) heading.current?.focus({ preventScroll: true })
   }, [])
   return (
     <h2 ref={heading} className="visually-hidden" tabIndex={-1}>

@@ -6,6 +6,7 @@ import type { PackagePrompt, PackagesStore } from '../../stores/packages.ts'
 import { Button, InlineCode, plainToast } from '../design/index.ts'
 import { Notice } from '../workbench/Notice.tsx'
 import { lazyDialog } from '../design/lazy.tsx'
+import { isFocusFree } from '../common/keep-focus.ts'
 import notices from '../workbench/Notices.module.css'
 import styles from './Packages.module.css'
 
@@ -121,7 +122,7 @@ function useFocusIf(isWanted: boolean) {
   }, [isWanted])
   useEffect(
     () => () => {
-      if (document.activeElement === document.body && before.current instanceof HTMLElement) before.current.focus()
+      if (isFocusFree() && before.current instanceof HTMLElement) before.current.focus()
     },
     [],
   )
