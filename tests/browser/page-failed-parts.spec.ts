@@ -35,7 +35,10 @@ test('[U106] a dialog or a part that does not load leaves the lesson working, an
   await page.keyboard.press('Escape')
 
   await button(page, 'Show me how').first().click()
-  const part = alert(page, 'This part of the page did not load')
+  const part = alert(page, 'The comparison did not load')
+  await part.getByRole('button', { name: 'Close' }).click()
+  await expect(part).toBeHidden()
+  await button(page, 'Show me how').first().click()
   await expect(part).toBeVisible()
   await page.setViewportSize(PHONE)
   await expect(code(page)).toBeVisible()

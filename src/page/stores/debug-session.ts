@@ -1,14 +1,19 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { DebugTarget, LineVisit } from '../../contract/debug-target.ts'
 import { isKillByFault } from '../../contract/events.ts'
-import type { Probe, ProbeResult, RecordRequest } from '../../contract/recording.ts'
+import { getFileText } from '../../contract/files.ts'
+import type { SourceLine } from '../../contract/process.ts'
+import type { Probe, ProbeResult, Recording, RecordRequest } from '../../contract/recording.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { Timeline, windowAround } from '../../views/debugger/index.ts'
 import { logKey } from './checks.ts'
 import type { LabEvent, RunRequest } from './contract.ts'
+import { followLine, openLine } from './follow-line.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { toUnreachableFailure } from './run/failures.ts'
 import { extractCommands } from './run/past-run.ts'
+import { findStopReason, type StopReason } from './stop-reason.ts'
+import { trackLine } from './track-lines.ts'
 import type { LogSource } from './ui.ts'
 
 type DebugState =
@@ -27,6 +32,14 @@ export interface DebugSession {
   goTo(step: number | undefined): void
   /** Goes to the next breakpoint of the recording. Without one, closes the debugger and lets the lab run on. */
   resume(): void
+  /** Whether the learner has edited the file of a step since it ran. */
+  isOlder(step: number): boolean
+  /** Closes the debugger, and opens the line of a step in the editor. */
+  edit(step: number): void
+  /** Returns where the line of the present step is in the editor now. */
+  findCurrentLine(): SourceLine | undefined
+  /** Why a service was not running at the time of the event; undefined if all were. */
+  whyStopped(): StopReason | undefined
   probe(probe: Probe): Promise<ProbeResult>
   close(): void
   dispose(): void
@@ -76,6 +89,7 @@ export function openDebugSession(
   const store = createStore<DebugState>()(() => ({ status: 'recording' }))
   const cancelling = new AbortController()
   let request: RecordRequest
+  let recording: Recording | null
 
   async function record(base: RunRequest, first: LabEvent): Promise<void> {
     const window = windowAround(events, seq, end)
@@ -86,7 +100,7 @@ export function openDebugSession(
       hash: await (await ports.links!()).hashLog(replayed, replayed.length),
       hidden: sitting ? Object.keys(base.files).filter((path) => !(path in lesson.start || path in files)) : [],
     }
-    const recording = await ports.runtime.record!(request, cancelling.signal, await ports.loadWorld(lessonId))
+    recording = await ports.runtime.record!(request, cancelling.signal, await ports.loadWorld(lessonId))
     if (recording === null || cancelling.signal.aborted) return
     const timeline = new Timeline(recording, replayed)
     store.setState({ status: 'ready', timeline, step: undefined }, true)
@@ -111,18 +125,34 @@ export function openDebugSession(
     if (source.kind === 'run') ui.getState().backToNow()
   }
 
+  /** The line of a step in the code as it ran. */
+  function lineOf(step: number): [{ files: Record<string, string> }, SourceLine] {
+    const { steps, calls, sources } = recording!
+    const { call, line } = steps[step]!
+    const { path, text } = sources[calls[call]!.source]!
+    return [{ files: { [path]: text } }, { file: path, line }]
+  }
+
+  function findCurrentLine(): SourceLine | undefined {
+    const state = store.getState()
+    if (state.status !== 'ready' || state.step === undefined) return undefined
+    const [origin, place] = lineOf(state.step)
+    return { ...place, line: followLine(stores, origin, place).line }
+  }
+
   function resume(): void {
     const state = store.getState()
     if (state.status === 'ready') {
       const { steps, calls, sources } = state.timeline.recording
       const texts = sources.map(({ text }) => text.split('\n'))
+      const stops = sources.map(({ path, text }) => {
+        const now = getFileText(stores.workspace.getState().files, path) ?? text
+        return ui.getState().breakpoints.flatMap(({ file, line }) => (file === path ? trackLine(now, text, line) : []))
+      })
       const next = steps.findIndex(({ call, line, kind, events: count }, step) => {
         if (step <= (state.step ?? -1) || kind !== 'line' || count >= events.length) return false
         const { source: index } = calls[call]!
-        return (
-          /^[^#]*\bbreakpoint\(/.test(texts[index]![line - 1] ?? '') ||
-          ui.getState().breakpoints.some((one) => one.line === line && one.file === sources[index]!.path)
-        )
+        return /^[^#]*\bbreakpoint\(/.test(texts[index]![line - 1] ?? '') || stops[index]!.includes(line)
       })
       if (next >= 0) return goTo(next)
     }
@@ -143,6 +173,14 @@ export function openDebugSession(
     isAtBreakpoint: source.kind === 'run' && run.getState().clock.stoppedAt === seq,
     goTo,
     resume,
+    isOlder: (step) => followLine(stores, ...lineOf(step)).edited !== 'nothing',
+    edit(step) {
+      close()
+      ui.getState().raiseLab(false)
+      openLine(stores, ...lineOf(step))
+    },
+    findCurrentLine,
+    whyStopped: () => findStopReason(events, seq),
     close,
     probe: async (probe) => ports.runtime.probe!(request, probe, await ports.loadWorld(lessonId)),
     dispose: () => cancelling.abort(),

@@ -30,7 +30,7 @@ export function followRuns(run: RunStore, checks: ChecksStore, ui: UiStore): (()
         if (ui.getState().source.kind === 'check') ui.getState().backToNow()
         // A hint stays open, but a place has to be asked for again.
         const help = Object.fromEntries(Object.keys(ui.getState().help).map((id) => [id, 'hint' as const]))
-        ui.setState({ debugging: null, comparison: null, solutionQuestion: null, help })
+        ui.setState({ debugging: null, comparison: null, solutionQuestion: null, isFailureObsolete: false, help })
       },
     ),
   ]

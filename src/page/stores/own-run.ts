@@ -17,7 +17,7 @@ import { resolveRuntimeChoice } from './runtime-choice.ts'
 import { createRun, type RunControl } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
 import { createUi, type UiStore } from './ui.ts'
-import type { WorkspaceStore } from './workspace.ts'
+import type { Loss, WorkspaceStore } from './workspace.ts'
 import { collectBreakpoints, followBreakpoints } from './breakpoints.ts'
 
 interface OwnRun extends Pick<LessonStores, 'experiments'> {
@@ -102,6 +102,10 @@ export function openOwnRun(
         checks.filesChanged()
       },
     ),
+    workspace.subscribe(({ lost }, before) => {
+      const loss = lost.at(-1)
+      if (loss && !before.lost.includes(loss) && replacesCode(loss)) ui.setState({ isFailureObsolete: true, help: {} })
+    }),
     onChange(
       run.store,
       // A lab that is waiting for the sandbox comes first.
@@ -143,6 +147,9 @@ export function openOwnRun(
     },
   }
 }
+
+const replacesCode = ({ how, before }: Loss): boolean =>
+  how !== 'deleting' && Object.values(before).some((content) => content !== null)
 
 /** There has to be Python of the learner's that starts, and fails a check. */
 function canLocate(

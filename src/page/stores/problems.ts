@@ -8,6 +8,8 @@ export interface Marker {
   path: string
   line: number
   message: string
+  /** The event that has reported it, if a run has. */
+  seq?: number
 }
 
 /** A problem as its process reported it; `file` is '' if the process named none. */
@@ -97,9 +99,9 @@ export function buildProblemMarkers(
   files: ProjectFiles,
   lab: Lab | null,
 ): Marker[] {
-  const fromRun = found.flatMap(({ process, file, line, message }) => {
+  const fromRun = found.flatMap(({ process, seq, file, line, message }) => {
     const path = resolveWorkspacePath(process, file, files, lab)
-    return path === undefined ? [] : [{ path, line, message }]
+    return path === undefined ? [] : [{ path, line, message, seq }]
   })
   const fromCompose = compose.map(({ file, line, message, help }) => ({
     path: file,
@@ -110,7 +112,7 @@ export function buildProblemMarkers(
 }
 
 /** Marks a process that exited on its own. It reported no problem, so its exit may be the only sign of one. */
-const EXIT = 'exit'
+export const EXIT = 'exit'
 
 /** The message that uvicorn prints before it exits because it cannot find the app that its command names. */
 const NOT_LOADED = /Error loading ASGI app\. (.+)/

@@ -1,13 +1,14 @@
 import { diffArrays } from 'diff'
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { LineRange } from '../../contract/location.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 
 export interface Range {
   from: number
   to: number
 }
 
-export const linesOf = (text: string): string[] => text.split(/\r\n?|\n/)
+export const linesOf = (text: string): string[] => withoutBom(text).split(/\r\n?|\n/)
 
 /** Returns where lines of a text are after an edit. A line that was changed is in the place of what has replaced it. */
 export function trackLines(before: string, after: string, { from, to }: Range): Range {
@@ -24,6 +25,9 @@ export function trackLines(before: string, after: string, { from, to }: Range): 
   const moved = (line: number): number => Math.min(numbers[line - 1] ?? line, now.length)
   return { from: moved(from), to: moved(to) }
 }
+
+export const trackLine = (before: string, after: string, line: number): number =>
+  trackLines(before, after, { from: line, to: line }).from
 
 /** The same for lines of one of several files. */
 export const trackRange = <T extends LineRange>(before: Files, after: Files, range: T): T => ({

@@ -102,6 +102,8 @@ export interface UiState {
   /** [U80] The last step of help that the learner has asked for, by the id of the check. The latest comes last. */
   help: Readonly<Record<string, HelpStep>>
   comparison: Comparison | null
+  /** [U81] The files of the last Check were reset or replaced, so its failure says nothing about the editor's code. */
+  isFailureObsolete: boolean
   /** [U104] The use of the solution that waits for the learner to confirm it. */
   solutionQuestion: { use: SolutionUse; proceed(): void } | null
   /** By the paths of the workspace. */
@@ -203,6 +205,7 @@ export function createUi(): UiStore {
       debugging: null,
       help: {},
       comparison: null,
+      isFailureObsolete: false,
       solutionQuestion: null,
       breakpoints: [],
 
@@ -270,7 +273,9 @@ export function createUi(): UiStore {
         show()
         set(withDebugger(target, panel))
       },
-      closeDebugger: () => set(withoutDebugger()),
+      // The failure is in its panel again, so the bar below the code need not repeat it.
+      closeDebugger: () =>
+        set({ ...withoutDebugger(), ...(get().debugging?.returnTo === 'checks' && { isLabRaised: true }) }),
       showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
       closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
       uncoverCode: () => set({ isCodeCovered: false }),

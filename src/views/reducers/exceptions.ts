@@ -1,9 +1,12 @@
+import type { EventOf } from '../../contract/events.ts'
 import { continueTraceback, opensTraceback, type Traceback } from '../../contract/traceback.ts'
 import { reducer, type View } from './reducer.ts'
 
 /** An exception that a process has printed. */
 export interface Exception {
   process: string
+  /** The event with the end of its traceback. */
+  seq: number
   /** The last line of its traceback: "KeyError: 'total'" */
   message: string
   /**
@@ -41,12 +44,12 @@ export const exceptions = reducer<ExceptionsView>(
     if (event.kind === 'process.start' || (event.kind === 'cluster.pod' && event.status === 'Deleted')) {
       if (state.raised.delete(event.process)) state.changes++
       for (const stream of ['stdout', 'stderr']) state.reading.delete(`${event.process} ${stream}`)
-    } else if (event.kind === 'stdout' || event.kind === 'stderr')
-      read(state, event.process, `${event.process} ${event.kind}`, event.text)
+    } else if (event.kind === 'stdout' || event.kind === 'stderr') read(state, event)
   },
 )
 
-function read(state: ExceptionsView, process: string, stream: string, text: string): void {
+function read(state: ExceptionsView, { process, kind, text, seq }: EventOf<'stdout' | 'stderr'>): void {
+  const stream = `${process} ${kind}`
   const { reading } = state
   let open = reading.get(stream)
   // Most output of a lab contains no traceback and need not be split into lines.
@@ -60,7 +63,7 @@ function read(state: ExceptionsView, process: string, stream: string, text: stri
       // In a chain, the next traceback replaces the previous one, because the program ended with the last exception.
       if (opensTraceback(line)) open.frames = []
       if (next === 'named' && open.state === 'frames')
-        keep(state, { process, message: line.trim(), frames: open.frames })
+        keep(state, { process, seq, message: line.trim(), frames: open.frames })
       open.state = next
       const frame = FRAME.exec(line)?.groups
       if (frame && !NOT_THEIRS.test(frame['file']!))

@@ -46,7 +46,7 @@ export function FoundItem({
   return (
     <div role="listitem" className={styles.found} data-gone={isGone}>
       <h3>
-        <TextWithLinks text={withSeconds(title)} />
+        <TextWithLinks origin={found.run} text={withSeconds(title)} />
       </h3>
       <p>{story}</p>
       {!isGone && crash && <p>{crash.text}</p>}
@@ -54,7 +54,7 @@ export function FoundItem({
         <div className={styles.evidence}>
           {lines.map(({ file, line, text }) => (
             <Fragment key={`${file}:${line}`}>
-              <PlaceLink place={{ path: file, line }}>{`${file}:${line}`}</PlaceLink>
+              <PlaceLink origin={found.run} place={{ path: file, line }}>{`${file}:${line}`}</PlaceLink>
               <samp>{text}</samp>
             </Fragment>
           ))}

@@ -56,7 +56,7 @@ export function SearchReport({ breaks }: { breaks: BreaksStore }) {
       )}
       {failure !== null && (
         <p role="alert">
-          <b>{failure.title}.</b> <TextWithLinks text={`${failure.detail} ${failure.help}`} />
+          <b>{failure.title}.</b> <TextWithLinks origin="editor" text={`${failure.detail} ${failure.help}`} />
         </p>
       )}
       {plan !== null && <Endpoints reach={plan.reach} />}

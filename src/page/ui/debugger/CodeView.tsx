@@ -13,7 +13,7 @@ export function CodeView(props: { timeline: Timeline; step: number; onCursor(lin
   const { steps, calls, sources } = timeline.recording
   const { call, line } = steps[step]!
   const source = sources[calls[call]!.source]!
-  const { ui } = useLessonStores()
+  const stores = useLessonStores()
   const theme = useResolvedTheme()
   const host = useRef<HTMLDivElement>(null)
   const path = useRef<string>(undefined)
@@ -35,13 +35,13 @@ export function CodeView(props: { timeline: Timeline; step: number; onCursor(lin
       // Wrapped values would push the code out of view. The rest of a row is in its hover, or to the right.
       wordWrap: 'off',
     })
-    showBreakpoints(created, ui, () => path.current)
+    showBreakpoints(created, stores, () => path.current)
     created.onDidChangeCursorPosition(
       ({ position, source: by }) => by !== 'api' && by !== 'model' && onCursor(position.lineNumber),
     )
     setEditor(created)
     return () => created.dispose()
-  }, [ui])
+  }, [stores])
   useLayoutEffect(() => {
     if (editor === null) return
     const model = monaco.editor.createModel(source.text, 'python')

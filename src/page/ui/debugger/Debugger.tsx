@@ -4,7 +4,9 @@ import { useStore } from 'zustand'
 import { causeText, type Timeline } from '../../../views/debugger/index.ts'
 import { openDebugSession, type DebugSession } from '../../stores/debug-session.ts'
 import { useLessonStores, useUi } from '../../stores/index.ts'
-import { Button, EmptyState } from '../design/index.ts'
+import { Button, EmptyState, InlineCode } from '../design/index.ts'
+import { OpenFile } from '../panels/parts/OpenFile.tsx'
+import { useReturnToEditor } from './use-return-to-editor.ts'
 import { Stepping } from './Stepping.tsx'
 import styles from './Debugger.module.css'
 
@@ -19,6 +21,7 @@ export default function Debugger() {
     setSession(opened)
     return opened.dispose
   }, [stores, debugging])
+  useReturnToEditor(session)
   // A link in the lesson that opens another file must uncover the editor.
   useEffect(
     () =>
@@ -51,6 +54,23 @@ function Session({ session }: { session: DebugSession }) {
     return (
       <EmptyState tone="failed" icon={<TriangleAlert />} title="This run cannot be debugged" action={close}>
         {state.detail}
+      </EmptyState>
+    )
+  const stopped = session.whyStopped()
+  if (stopped)
+    return (
+      <EmptyState
+        icon={<Bug />}
+        title={`${stopped.process} was not running`}
+        action={
+          <>
+            <OpenFile {...stopped} /> {close}
+          </>
+        }
+      >
+        <p>
+          None of your code ran for this. The service had stopped with this error: <InlineCode text={stopped.message} />
+        </p>
       </EmptyState>
     )
   return (

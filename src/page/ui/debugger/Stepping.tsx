@@ -7,6 +7,7 @@ import { CallStack } from './CallStack.tsx'
 import { CodeView } from './CodeView.tsx'
 import { Condition } from './Condition.tsx'
 import { Expressions } from './Expressions.tsx'
+import { OlderCode } from './OlderCode.tsx'
 import { SideBySide } from './SideBySide.tsx'
 import { Toolbar } from './Toolbar.tsx'
 import { Variables } from './Variables.tsx'
@@ -30,6 +31,7 @@ export function Stepping({ session, timeline, step }: Props) {
   return (
     <>
       <Toolbar {...{ session, timeline, step, shown, isComparing }} onCompare={() => setComparing(!isComparing)} />
+      <OlderCode session={session} step={shown} />
       {note !== '' && (
         <p className={styles.note} role="status" data-kind={recording.steps[step]!.kind}>
           {note}

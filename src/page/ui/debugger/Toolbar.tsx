@@ -97,14 +97,7 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
             <PanelBottom aria-hidden />
           </IconButton>
         )}
-        <IconButton
-          size="sm"
-          label="Edit this line"
-          onPress={() => {
-            session.close()
-            ui.getState().revealCode(path, line)
-          }}
-        >
+        <IconButton size="sm" label="Edit this line" onPress={() => session.edit(shown)}>
           <Pencil aria-hidden />
         </IconButton>
         <IconButton size="sm" label="Close the debugger" keys="Shift+F5" onPress={session.close}>

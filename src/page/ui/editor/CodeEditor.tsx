@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type PointerEvent } from 'react'
+import { Suspense, useEffect, useRef, useState, type PointerEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { getFileText } from '../../../contract/files.ts'
 import { useAppStores, useLessonStores, useSettings, useUi, useWorkspace } from '../../stores/index.ts'
@@ -11,9 +11,11 @@ import type { EditorHandle } from './editor.ts'
 import { loadEditor } from './load.ts'
 import { useDiagnostics } from './python/diagnostics-store.ts'
 import { usePython } from './python/use-python.ts'
-import { useMarkers } from './use-markers.ts'
+import { lazyOptional } from '../design/lazy.tsx'
 import { useIsPhone } from '../common/use-media-query.ts'
 import styles from './CodeEditor.module.css'
+
+const Markers = lazyOptional(() => import('./Markers.tsx'), 'The marks for problems')
 
 /** An editor that is mounted again must not jump to a place that it has already shown. */
 const revealed = new WeakSet<object>()
@@ -24,7 +26,6 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
   const { composeCompletions, settings } = useAppStores()
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
-  const markers = useMarkers()
   const reveal = useUi((ui) => ui.reveal)
   const isSplit = useUi((ui) => ui.beside !== '')
   const isPhone = useIsPhone()
@@ -80,7 +81,6 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
   const help = useDiagnostics(({ help }) => help)
   useEffect(() => handle?.setTheme(theme), [handle, theme])
   useEffect(() => handle?.setWraps(wraps || active.endsWith('.md')), [handle, wraps, active])
-  useEffect(() => handle?.setMarkers(markers), [handle, markers])
   useEffect(() => {
     if (reveal === null || handle === null || revealed.has(reveal)) return
     revealed.add(reveal)
@@ -110,6 +110,7 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
   }
   return (
     <div className={styles.frame} data-python={help}>
+      <Suspense>{handle !== null && <Markers editor={handle} />}</Suspense>
       {library !== '' && (
         <div className={styles.library} role="status">
           <span>

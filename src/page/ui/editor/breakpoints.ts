@@ -1,11 +1,13 @@
-import type { UiStore } from '../../stores/ui.ts'
+import { getFileText } from '../../../contract/files.ts'
+import { followLine, moveBreakpointsWithEdits } from '../../stores/follow-line.ts'
+import type { LessonStores } from '../../stores/index.ts'
+import { trackLine } from '../../stores/track-lines.ts'
 import { monaco } from './monaco.ts'
 import './breakpoints.css'
 import { findBreakableLine } from './statement-line.ts'
 
 const MARK: monaco.editor.IModelDecorationOptions = {
   lineNumberClassName: 'faultline-breakpoint',
-  stickiness: monaco.editor.TrackedRangeStickiness.NeverGrowsWhenTypingAtEdges,
 }
 
 /**
@@ -14,29 +16,33 @@ const MARK: monaco.editor.IModelDecorationOptions = {
  */
 export function showBreakpoints(
   editor: monaco.editor.IStandaloneCodeEditor,
-  ui: UiStore,
+  stores: LessonStores,
   pathOf: () => string | undefined,
 ): void {
+  const { ui, workspace } = stores
+  moveBreakpointsWithEdits(stores)
   const marks = editor.createDecorationsCollection()
-  const lines = () => ui.getState().breakpoints.flatMap(({ file, line }) => (file === pathOf() ? [line] : []))
-  const draw = () => {
-    const model = editor.getModel()
-    const shown = lines().filter((line) => line <= (model?.getLineCount() ?? 0))
-    // A mark at the end of the indentation stays with its statement when a line is inserted above.
-    const rangeOf = (line: number) =>
-      new monaco.Range(line, model!.getLineFirstNonWhitespaceColumn(line) || 1, line, model!.getLineMaxColumn(line))
-    marks.set(shown.map((line) => ({ range: rangeOf(line), options: MARK })))
+  /** The debugger may show older code, in which a breakpoint has another line. */
+  const listShown = () => {
+    const [model, file] = [editor.getModel(), pathOf() ?? '']
+    const text = getFileText(workspace.getState().files, file)
+    if (model === null || text === undefined) return []
+    const own = ui.getState().breakpoints.filter((one) => one.file === file)
+    return own.map((one) => ({ one, line: trackLine(text, model.getValue(), one.line) }))
   }
-  const store = (wanted: number[]) => {
-    const file = pathOf()
-    if (!file?.endsWith('.py') || String(wanted) === String(lines())) return
-    const others = ui.getState().breakpoints.filter((one) => one.file !== file)
-    ui.setState({ breakpoints: [...others, ...wanted.map((line) => ({ file, line }))] })
-  }
+  const draw = () =>
+    marks.set(listShown().map(({ line }) => ({ range: new monaco.Range(line, 1, line, 1), options: MARK })))
   const toggle = (clicked: number | undefined) => {
-    if (clicked === undefined) return
-    const line = lines().includes(clicked) ? clicked : findBreakableLine(editor.getModel()!.getLinesContent(), clicked)
-    store(lines().includes(line) ? lines().filter((one) => one !== line) : [...lines(), line])
+    const [model, file, shown] = [editor.getModel()!, pathOf(), listShown()]
+    if (clicked === undefined || !file?.endsWith('.py')) return
+    const line = shown.some((one) => one.line === clicked)
+      ? clicked
+      : findBreakableLine(model.getLinesContent(), clicked)
+    const there = shown.filter((one) => one.line === line).map(({ one }) => one)
+    const added = { file, line: followLine(stores, { files: { [file]: model.getValue() } }, { file, line }).line }
+    ui.setState(({ breakpoints }) => ({
+      breakpoints: there.length > 0 ? breakpoints.filter((one) => !there.includes(one)) : [...breakpoints, added],
+    }))
   }
 
   editor.onMouseDown(({ target, event }) => {
@@ -52,7 +58,7 @@ export function showBreakpoints(
     run: () => toggle(editor.getPosition()?.lineNumber),
   })
   editor.onDidChangeModel(draw)
-  editor.onDidChangeModelContent(() => store([...new Set(marks.getRanges().map((range) => range.startLineNumber))]))
+  editor.onDidChangeModelContent(draw)
   const unsubscribe = ui.subscribe((now, before) => now.breakpoints !== before.breakpoints && draw())
   editor.onDidDispose(() => {
     unsubscribe()

@@ -77,6 +77,11 @@ const COMPLETION_MS = 10_000
 /** How many lines are shown above a task. One within twice as many is in view from the top. */
 const ABOVE_TASK = 10
 
+/** The cursor and the scroll position of each file. */
+type Views = Map<string, monaco.editor.ICodeEditorViewState | null>
+/** A phone mounts the editor again whenever its sheet opens. */
+const viewsOf = new WeakMap<object, Views>()
+
 export interface EditorOptions {
   theme: 'light' | 'dark'
   settings: SettingsStore
@@ -90,15 +95,16 @@ export interface EditorOptions {
  */
 export function mountEditor(
   host: HTMLElement,
-  { workspace, lesson, ui }: LessonStores,
+  stores: LessonStores,
   { theme, settings, composeCompletions, onLibrary }: EditorOptions,
 ): EditorHandle {
+  const { workspace, lesson, ui } = stores
   monaco.editor.setTheme(THEME_NAMES[theme])
   /** Creates the main editor, and the one beside it. */
   const createEditor = (parent: HTMLElement) => {
     const created = monaco.editor.create(parent, { ...EDITOR_OPTIONS, model: null })
     handleTabKey(created)
-    showBreakpoints(created, ui, () => {
+    showBreakpoints(created, stores, () => {
       const uri = created.getModel()?.uri
       return uri?.scheme === 'lab' ? uri.path.slice(1) : undefined
     })
@@ -130,7 +136,8 @@ export function mountEditor(
   const models = new Map<string, monaco.editor.ITextModel>()
   /** The store's text of each file whose model has the same text. It saves comparing a long text on every keystroke. */
   const agreed = new Map<string, string>()
-  const views = new Map<string, monaco.editor.ICodeEditorViewState | null>()
+  const views: Views = viewsOf.get(workspace) ?? new Map()
+  viewsOf.set(workspace, views)
   let shown = ''
   const library = showDefinitions(editor, {
     show: (path) => workspace.getState().show(path),
@@ -211,7 +218,7 @@ export function mountEditor(
   const unsubscribe = workspace.subscribe(sync)
   sync()
   const task = taskLine(lesson, shown, workspace.getState().files)
-  if (task !== null && task > 2 * ABOVE_TASK) {
+  if (task !== null && task > 2 * ABOVE_TASK && !views.has(shown)) {
     editor.setPosition({ lineNumber: task, column: 1 })
     // The editor may be hidden, and so cannot centre the line.
     editor.setScrollTop(editor.getTopForLineNumber(task - ABOVE_TASK))
@@ -273,6 +280,7 @@ export function mountEditor(
     scrollTo(path, line) {
       library.leave()
       workspace.getState().show(path)
+      editor.layout()
       editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 6, monaco.editor.ScrollType.Immediate)
     },
     markFailure: createFailureMarks(editor, modelAt),
@@ -301,6 +309,7 @@ export function mountEditor(
     },
     dispose() {
       unsubscribe()
+      if (shown !== '' && !library.isShown()) views.set(shown, editor.saveViewState())
       if (editorActions.run === runAction) Object.assign(editorActions, { run: null, focus: null, selection: null })
       library.dispose()
       completion?.dispose()

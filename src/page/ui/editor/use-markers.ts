@@ -1,18 +1,18 @@
 import { useMemo } from 'react'
 import {
-  createProblemReader,
-  serviceFailures,
   buildProblemMarkers,
   useDisplayedLog,
+  useLessonStores,
   useRun,
   useWorkspace,
   withPods,
-  type ServiceFailure,
   type Marker,
 } from '../../stores/index.ts'
-import { exceptions, fold, type Exception } from '../../../views/reducers/index.ts'
+import { followMarkers } from '../../stores/follow-line.ts'
+import { exceptions, fold } from '../../../views/reducers/index.ts'
 import { exceptionMarkers } from './exception-markers.ts'
 import { useDiagnostics } from './python/diagnostics-store.ts'
+import { useFound } from './use-service-failures.ts'
 import { useKeyedMemo } from '../common/use-keyed-memo.ts'
 
 /**
@@ -27,12 +27,14 @@ export function useMarkers(): readonly Marker[] {
   const errors = useDiagnostics(({ errors }) => errors)
   const found = useFound()
   const raised = useRaised()
+  const stores = useLessonStores()
+  const events = useDisplayedLog((log) => log.events)
   return useMemo(
     () =>
-      onceALine([...buildProblemMarkers(found, compose, files, lab), ...held, ...raised]).filter(
-        (marker) => !errors.some((error) => isAtSameLine(error, marker)),
-      ),
-    [found, compose, files, lab, held, raised, errors],
+      onceALine(
+        followMarkers(stores, events, [...buildProblemMarkers(found, compose, files, lab), ...held, ...raised]),
+      ).filter((marker) => !errors.some((error) => isAtSameLine(error, marker))),
+    [stores, events, found, compose, files, lab, held, raised, errors],
   )
 }
 
@@ -49,21 +51,6 @@ const isAtSameLine = (one: Marker, other: Marker): boolean => one.path === other
 const onceALine = (markers: readonly Marker[]): Marker[] =>
   markers.filter((marker, i) => markers.findIndex((other) => isAtSameLine(other, marker)) === i)
 
-/** Problems that stopped a service. They are dropped when it starts again. */
-export function useServiceFailures(): readonly ServiceFailure[] {
-  const lab = useRun(({ lab, events }) => withPods(lab, events))
-  const files = useWorkspace((workspace) => workspace.files)
-  const found = useFound()
-  return useMemo(() => serviceFailures(found, files, lab), [found, files, lab])
-}
-
-function useFound() {
-  const reader = useMemo(createProblemReader, [])
-  const events = useDisplayedLog((log) => log.events)
-  const version = useDisplayedLog((log) => log.version)
-  return useKeyedMemo(() => reader.read(events), [reader, events, version])
-}
-
 /**
  * Returns the same array until a new exception is raised. Otherwise, each event of a busy lab would mark the code
  * again.
@@ -74,8 +61,7 @@ function useRaised(): readonly Marker[] {
   const events = useDisplayedLog((log) => log.events)
   useDisplayedLog((log) => log.version)
   const log = useMemo(() => fold(exceptions, events), [events])
-  const seen = useMemo(() => new WeakMap<Exception, string>(), [])
   const view = log.at(events.length)
   const { changes } = view
-  return useKeyedMemo(() => exceptionMarkers(view, files, lab, seen), [view, changes, files, lab, seen])
+  return useKeyedMemo(() => exceptionMarkers(view, files, lab), [view, changes, files, lab])
 }

@@ -1,4 +1,8 @@
 import { Suspense, type ComponentType } from 'react'
+import { useLessonStores } from '../../stores/index.ts'
+import { Failure } from '../design/Failure.tsx'
+import type { Failed } from '../design/Guard.tsx'
+import { lazyPart } from '../design/lazy.tsx'
 import { Guarded } from '../design/Guarded.tsx'
 import { renewableLazy } from '../design/renewable-lazy.tsx'
 
@@ -25,12 +29,28 @@ export const ServiceMap = later<{ snug?: boolean }>('ServiceMap')
 export const PanelDeck = later('PanelDeck')
 export const TimeBar = later('TimeBar')
 
-const LazyDebugger = renewableLazy(() => import('../debugger/Debugger.tsx'))
+/** The debugger and a comparison take the code's room, so the learner can also close them after a failure. */
+function Covering({ failed, title }: { failed: Failed; title: string }) {
+  const { ui } = useLessonStores()
+  const close = () => {
+    ui.getState().closeDebugger()
+    ui.getState().compare(null)
+  }
+  return <Failure {...failed} title={title} takesFocus onClose={close} />
+}
+
+const LazyDebugger = lazyPart(
+  () => import('../debugger/Debugger.tsx'),
+  (failed) => <Covering failed={failed} title="The debugger" />,
+)
 
 export const Debugger = () => (
-  <Guarded title="The debugger">
-    <Suspense>
-      <LazyDebugger />
-    </Suspense>
-  </Guarded>
+  <Suspense>
+    <LazyDebugger />
+  </Suspense>
+)
+
+export const Comparison = lazyPart(
+  () => import('../lesson/Comparison.tsx'),
+  (failed) => <Covering failed={failed} title="The comparison" />,
 )

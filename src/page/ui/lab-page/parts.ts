@@ -1,7 +1,7 @@
 import { PlaceButton } from '../places/PlaceButton.tsx'
 import { DeployButton } from '../sitting/lazy-sitting.ts'
 import type { WorkbenchParts } from '../workbench/parts.ts'
-import { Debugger, PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
+import { Comparison, Debugger, PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
 import { Notices } from './notices/Notices.tsx'
 import { SheetFoot, ProsePane } from './ProsePane.tsx'
 import { lazyDialog, lazyPart } from '../design/lazy.tsx'
@@ -17,7 +17,7 @@ export const PARTS: WorkbenchParts = {
   TimeBar,
   Debugger,
   FailureBar: lazyPart(() => import('../panels/checks/FailureBar.tsx')),
-  Comparison: lazyPart(() => import('../lesson/Comparison.tsx')),
+  Comparison,
   NameDialog,
   RuntimeButton: PlaceButton,
   DeployButton,

@@ -6,7 +6,7 @@ import { codingSteps } from '../../../course/diff/coding-steps.ts'
 import { computeFileEdits } from '../../stores/files.ts'
 import { canEdit, useChecks, useLessonStores, useUi, useWorkspace } from '../../stores/index.ts'
 import { mergeText } from '../../stores/merge-text.ts'
-import { trackLines, trackRange } from '../../stores/track-lines.ts'
+import { trackLine, trackRange } from '../../stores/track-lines.ts'
 import { Button, IconButton, plainToast, Skeleton } from '../design/index.ts'
 import { editorActions } from '../editor/actions.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
@@ -123,7 +123,7 @@ function Pane({ title, note, before, after, labels, children }: PaneProps) {
   useEffect(() => {
     const own = getFileText(workspace.getState().files, path)
     if (own === undefined) return
-    const show = () => ui.getState().showPlace(path, trackLines(is, own, { from: line, to: line }).from)
+    const show = () => ui.getState().showPlace(path, trackLine(is, own, line))
     // The editor has to have its new height first.
     let frame = requestAnimationFrame(() => (frame = requestAnimationFrame(show)))
     return () => cancelAnimationFrame(frame)

@@ -41,6 +41,7 @@ function Code({ withNotices = true, withFailure = true }) {
   const isComparing = useUi((ui) => ui.comparison !== null)
   const [height, setHeight] = useState(45)
   const hasFailure = useChecks((checks) => checks.status !== 'running' && hasFailed(checks))
+  const isObsolete = useUi((ui) => ui.isFailureObsolete)
   const isSplit = beside !== ''
   const second = <Suspense>{isSplit && editor !== null && <FileBeside editor={editor} path={beside} />}</Suspense>
   const editors = (
@@ -88,10 +89,10 @@ function Code({ withNotices = true, withFailure = true }) {
               ]}
             />
           </div>
-          <EditorStatus />
+          <EditorStatus hasEditor={editor !== null} />
         </WithSidebar>
       </div>
-      <Suspense>{hasFailure && <FailureBar editor={editor} isShown={withFailure} />}</Suspense>
+      <Suspense>{hasFailure && !isObsolete && <FailureBar editor={editor} isShown={withFailure} />}</Suspense>
     </section>
   )
 }

@@ -1,16 +1,16 @@
-import { plural } from '../../../lib/plural.ts'
+import { Suspense } from 'react'
 import { isStarting, useLessonStores, useRun, useWorkspace, type RunState, type SaveState } from '../../stores/index.ts'
 import { NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
 import { useDiagnostics } from '../editor/python/diagnostics-store.ts'
-import { useProblems } from '../editor/use-markers.ts'
-import { Mark, plainToast } from '../design/index.ts'
-import { useUi } from '../../stores/index.ts'
+import { lazyOptional } from '../design/lazy.tsx'
 import { HeldBack } from './HeldBack.tsx'
 import { UNDER_CODE, useStatusMessage } from './status-line.ts'
 import styles from './EditorStatus.module.css'
 
+const Problems = lazyOptional(() => import('./Problems.tsx'))
+
 /** A quiet line under the code: problems, what the lab is doing, and where the edits are. */
-export function EditorStatus() {
+export function EditorStatus({ hasEditor }: { hasEditor: boolean }) {
   const { folder, autosave } = useLessonStores()
   const save = useWorkspace((workspace) => workspace.save)
   const hold = useWorkspace((workspace) => workspace.hold)
@@ -18,7 +18,7 @@ export function EditorStatus() {
   const said = useStatusMessage()
   return (
     <footer className={styles.status} {...{ [UNDER_CODE]: '' }}>
-      <Problems />
+      <Suspense>{hasEditor && <Problems />}</Suspense>
       <HeldBack />
       <span className={styles.run} role="status" title={run || said} aria-live={run === '' ? 'polite' : 'off'}>
         {run || said}
@@ -47,23 +47,6 @@ function NoHelp() {
         Completion did not load
       </span>
     )
-  )
-}
-
-function Problems() {
-  const markers = useProblems()
-  const revealCode = useUi((ui) => ui.revealCode)
-  const first = markers[0]
-  if (first === undefined) return null
-  const show = () => {
-    revealCode(first.path, first.line)
-    plainToast(`Line ${first.line}: ${first.message.split('\n')[0]}`)
-  }
-  return (
-    <button type="button" className={styles.problems} onClick={show}>
-      <Mark meaning="failed" />
-      {plural(markers.length, 'problem')}
-    </button>
   )
 }
 

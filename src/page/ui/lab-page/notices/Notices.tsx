@@ -1,8 +1,9 @@
 import { Suspense } from 'react'
 import { computeFileEdits } from '../../../../contract/files.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
-import { useLessonStores, useRun, useUi, useWorkspace, isLive } from '../../../stores/index.ts'
-import { useServiceFailures } from '../../editor/use-markers.ts'
+import { useLessonStores, useRun, useWorkspace, isLive } from '../../../stores/index.ts'
+import { useServiceFailures } from '../../editor/use-service-failures.ts'
+import { showFailure } from './show-failure.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Button, InlineCode } from '../../design/index.ts'
 import { LazyPackageNotices } from '../../packages/LazyPackageNotices.tsx'
@@ -77,16 +78,16 @@ function useHasWorkspaceNotices(): boolean {
  */
 function ServiceFailures() {
   const failures = useServiceFailures()
-  const revealCode = useUi((ui) => ui.revealCode)
+  const stores = useLessonStores()
   const last = new Map(failures.map((failure) => [failure.process, failure]))
-  return [...last.values()].map(({ process, what, message, place }) => (
+  return [...last.values()].map(({ process, seq, what, message, place }) => (
     <Notice
       key={process}
       meaning="failed"
       title={`${process} ${what}:`}
       actions={
         place && (
-          <Button size="sm" onPress={() => revealCode(place.path, place.line)}>
+          <Button size="sm" onPress={() => showFailure(stores, seq, place)}>
             Show {place.path}:{place.line}
           </Button>
         )

@@ -1,7 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { useLessonStores, useRun } from '../../../stores/index.ts'
 import { closableToast } from '../../design/index.ts'
-import { useServiceFailures } from '../../editor/use-markers.ts'
+import { useServiceFailures } from '../../editor/use-service-failures.ts'
+import { showFailure } from './show-failure.ts'
 import { NOTICES_ATTRIBUTE } from './Notices.tsx'
 
 /**
@@ -11,7 +12,7 @@ import { NOTICES_ATTRIBUTE } from './Notices.tsx'
 export function ServiceFailureToasts() {
   const failures = useServiceFailures()
   const runId = useRun((run) => run.runId)
-  const { ui } = useLessonStores()
+  const stores = useLessonStores()
   const told = useRef({ runId, seq: -1 })
   const shown = useRef(new Map<string, () => void>())
   useEffect(() => {
@@ -35,12 +36,12 @@ export function ServiceFailureToasts() {
             ? undefined
             : {
                 title: `Show line ${place.line}`,
-                run: () => ui.getState().revealCode(place.path, place.line),
+                run: () => showFailure(stores, seq, place),
               },
         ),
       )
     }
-  }, [failures, runId, ui])
+  }, [failures, runId, stores])
   return null
 }
 

@@ -82,7 +82,10 @@ export function ChecksPanel() {
         {problems.length === 0 ? (
           'The lab could not be read.'
         ) : (
-          <TextWithLinks text={problems.map((p) => `${p.file}:${p.line}: ${p.message}. ${p.help}`).join(' ')} />
+          <TextWithLinks
+            origin="editor"
+            text={problems.map((p) => `${p.file}:${p.line}: ${p.message}. ${p.help}`).join(' ')}
+          />
         )}
       </EmptyState>
     )
@@ -111,7 +114,7 @@ export function ChecksPanel() {
           <InlineCode text={isOwn && failure.title === CHECKS_BROKEN ? ownHelp(failure.detail) : failure.help} />
         </EmptyState>
         <pre className={styles.explanation} data-wraps tabIndex={0}>
-          {isOwn ? <TextWithLinks text={failure.detail} /> : withManualLinks(failure.detail)}
+          {isOwn ? <TextWithLinks origin="check" text={failure.detail} /> : withManualLinks(failure.detail)}
         </pre>
         {order.length > 0 && list}
       </div>

@@ -51,7 +51,7 @@ function Failure({ result, editor, isShown }: Props & { result: CheckResult }) {
       <div className={styles.text} title={title} tabIndex={0}>
         {mistake || (result.hidden && !result.notStarted) ? (
           <>
-            <p>{mistake ? <TextWithLinks text={mistake.text} /> : `${title} failed.`}</p>
+            <p>{mistake ? <TextWithLinks origin="check" text={mistake.text} /> : `${title} failed.`}</p>
             {given}
           </>
         ) : (

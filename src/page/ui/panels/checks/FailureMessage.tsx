@@ -35,11 +35,11 @@ export function FailureMessage({
   return (
     <>
       <p className={styles.message} data-testid="check-message">
-        <TextWithLinks text={diff?.message ?? message} />
+        <TextWithLinks origin="check" text={diff?.message ?? message} />
       </p>
       {promise && (
         <p className={styles.promise}>
-          <TextWithLinks text={promise} />
+          <TextWithLinks origin="check" text={promise} />
         </p>
       )}
       {children}

@@ -18,7 +18,7 @@ export function Findings({ findings, isMistake = false, children }: Props) {
   return findings.map((finding, i) => (
     <div key={i} className={styles.finding} data-mistake={isMistake || undefined} data-testid="check-finding">
       <p>
-        <TextWithLinks text={escapeBidi(finding.text)} />
+        <TextWithLinks origin="check" text={escapeBidi(finding.text)} />
       </p>
       {i === 0 && children}
       {finding.code.length > 0 && <Code finding={finding} />}
@@ -45,7 +45,9 @@ function Code({ finding }: { finding: Finding }) {
         <Fragment key={`${file}:${line}`}>
           {!isNamed && file !== lines[i - 1]?.file && <span className={styles.file}>{file}</span>}
           <span className={styles.number}>
-            <PlaceLink place={{ path: file, line }}>{line}</PlaceLink>
+            <PlaceLink origin="check" place={{ path: file, line }}>
+              {line}
+            </PlaceLink>
           </span>
           <code>{escapeBidi(text)}</code>
         </Fragment>

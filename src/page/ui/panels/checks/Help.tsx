@@ -110,7 +110,9 @@ function Links({ places }: { places: Place[] }) {
   return ranges.map(({ file, from }, i) => (
     <span key={`${file}:${from}`}>
       {i === 0 ? '' : ', '}
-      <PlaceLink place={{ path: file, line: from }}>{ranges.length === 1 ? 'Go there' : `${file}:${from}`}</PlaceLink>
+      <PlaceLink origin="editor" place={{ path: file, line: from }}>
+        {ranges.length === 1 ? 'Go there' : `${file}:${from}`}
+      </PlaceLink>
     </span>
   ))
 }

@@ -1,7 +1,7 @@
-import { FileCode2, X } from 'lucide-react'
+import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { isKillByFault, type LabEvent } from '../../../../contract/events.ts'
-import { resolveWorkspacePath, useLessonStores, useRun, useWorkspace } from '../../../stores/index.ts'
+import { useLessonStores, useRun } from '../../../stores/index.ts'
 import { bytesText, clockText, describeEvent, durationText, whoText } from '../../../../views/reducers/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { prettyPrintJson } from '../http/pretty-json.ts'
@@ -9,6 +9,7 @@ import { readStop, stopLike } from '../shared-state/breakpoint-text.ts'
 import { LongText } from '../parts/LongText.tsx'
 import { SHOWN_CHARS } from '../parts/shown-chars.ts'
 import { withManualLinks } from '../../design/manual-links.tsx'
+import { OpenFile } from '../parts/OpenFile.tsx'
 import styles from './EventsPanel.module.css'
 import { DebugButton } from '../parts/DebugButton.tsx'
 
@@ -23,7 +24,9 @@ export function EventDetails({ event, onClose }: { event: LabEvent; onClose(): v
         </IconButton>
       </header>
       {(event.kind === 'problem' || event.kind === 'process.blocked' || event.kind === 'thread.switch') &&
-        event.file !== undefined && <OpenFile process={event.process} file={event.file} line={event.line ?? 1} />}
+        event.file !== undefined && (
+          <OpenFile seq={event.seq} process={event.process} file={event.file} line={event.line ?? 1} />
+        )}
       {(RUNS_CODE.test(event.kind) || isKillByFault(event)) && <DebugButton seq={event.seq} />}
       <StopAtNext event={event} />
       <dl>
@@ -89,16 +92,3 @@ const ENDS: ReadonlySet<string> = new Set(['process', 'from', 'to'])
 
 const isBody = (value: unknown): value is { text: string; size: number } =>
   typeof value === 'object' && value !== null && 'text' in value && 'size' in value
-
-/** Opens a file from an event. The process names the file as it sees it; the editor needs the workspace's path. */
-function OpenFile({ process, file, line }: { process: string; file: string; line: number }) {
-  const { ui } = useLessonStores()
-  const lab = useRun((run) => run.lab)
-  const path = useWorkspace((workspace) => resolveWorkspacePath(process, file, workspace.files, lab))
-  if (path === undefined) return null
-  return (
-    <Button size="sm" icon={<FileCode2 aria-hidden />} onPress={() => ui.getState().revealCode(path, line)}>
-      Open {path}:{line}
-    </Button>
-  )
-}

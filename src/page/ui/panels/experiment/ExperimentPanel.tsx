@@ -73,7 +73,7 @@ function Experiments({ store }: { store: ExperimentsStore }) {
       )}
       {state.problem !== '' && (
         <p role="alert" className={styles.problem}>
-          <TextWithLinks text={state.problem} />
+          <TextWithLinks origin="editor" text={state.problem} />
         </p>
       )}
       {state.outcome?.file === file && <Verdict outcome={state.outcome} />}
@@ -81,7 +81,10 @@ function Experiments({ store }: { store: ExperimentsStore }) {
         <ul className={styles.problem} aria-label="Problems">
           {problems.map((problem) => (
             <li key={`${problem.line} ${problem.key}`}>
-              <TextWithLinks text={`${problem.file}:${problem.line}: ${problem.message}. ${problem.help}`} />
+              <TextWithLinks
+                origin="editor"
+                text={`${problem.file}:${problem.line}: ${problem.message}. ${problem.help}`}
+              />
             </li>
           ))}
         </ul>

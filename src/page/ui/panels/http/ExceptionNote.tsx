@@ -9,6 +9,7 @@ import {
 import { useLessonStores } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { wholeView } from '../../workbench/time/moment.ts'
+import type { LineOrigin } from '../../../stores/follow-line.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import { useCodeReferences, type CodeReference } from '../parts/code-references.ts'
 import styles from './Responses.module.css'
@@ -24,7 +25,7 @@ export function ExceptionNote({
   isLinked?: boolean
 }) {
   const traceback = findResponseTraceback(exchange, wholeView(logs, log))
-  return traceback && <Raised traceback={traceback} what="raised an exception" isLinked={isLinked} />
+  return traceback && <Raised traceback={traceback} log={log} what="raised an exception" isLinked={isLinked} />
 }
 
 /** [U49] The exception with which a process has ended, or why the lab has ended it. */
@@ -37,7 +38,7 @@ export function CrashNote({ exit, log }: { exit: EventOf<'process.exit'>; log: r
   )
   if (problem?.kind !== 'problem')
     return traceback ? (
-      <Raised traceback={traceback} what="crashed" isLinked />
+      <Raised traceback={traceback} log={log} what="crashed" isLinked />
     ) : (
       <Note process={process} what="crashed" text={detail || `exit code ${exit.code}`} isLinked />
     )
@@ -50,7 +51,7 @@ export function CrashNote({ exit, log }: { exit: EventOf<'process.exit'>; log: r
     <Note
       process={process}
       what={exit.cause === 'limit' ? 'was ended' : 'crashed'}
-      place={place}
+      place={place && { ...place, origin: { log, seq: problem.seq } }}
       text={text}
       entry={traceback?.seq}
       isLinked
@@ -60,20 +61,30 @@ export function CrashNote({ exit, log }: { exit: EventOf<'process.exit'>; log: r
 
 function Raised({
   traceback: { process, text, seq },
+  log,
   ...rest
 }: {
   traceback: LogEntry
+  log: readonly LabEvent[]
   what: string
   isLinked: boolean
 }) {
   const place = useCodeReferences()(text, process).at(-1)
-  return <Note process={process} place={place} text={extractExceptionLine(text)} entry={seq} {...rest} />
+  return (
+    <Note
+      process={process}
+      place={place && { ...place, origin: { log, seq } }}
+      text={extractExceptionLine(text)}
+      entry={seq}
+      {...rest}
+    />
+  )
 }
 
 interface NoteProps {
   process: string
   what: string
-  place?: CodeReference | undefined
+  place?: (CodeReference & { origin: LineOrigin }) | undefined
   text: string
   /** `seq` of the traceback. */
   entry?: number | undefined
@@ -90,7 +101,7 @@ function Note({ process, what, place, text, entry, isLinked }: NoteProps) {
           <>
             {' '}
             in{' '}
-            <PlaceLink place={place}>
+            <PlaceLink place={place} origin={place.origin}>
               {place.path}, line {place.line}
             </PlaceLink>
           </>

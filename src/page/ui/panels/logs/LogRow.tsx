@@ -85,6 +85,7 @@ export const LogRow = memo(function LogRow({
                   lead={i === 0 ? countPrefixChars(entry, showProcess) : 0}
                   columns={columns}
                   place={places(line, entry.process)[0]}
+                  seq={entry.seq}
                 />
               ))
           : withFields(text, 0, text.length, fields)}
@@ -103,18 +104,26 @@ function Line({
   lead,
   columns,
   place,
+  seq,
 }: {
   line: string
   fields: readonly Field[]
   lead: number
   columns: number
   place: CodeReference | undefined
+  seq: number
 }) {
   const pieces = wrapLine(line, lead, columns)
   const whole = pieces.length === 1 ? withFields(line, 0, line.length, fields) : renderPieces(line, pieces, fields)
   // One link cannot contain another.
   const text =
-    place === undefined || manualReferences(line).length > 0 ? whole : <PlaceLink place={place}>{whole}</PlaceLink>
+    place === undefined || manualReferences(line).length > 0 ? (
+      whole
+    ) : (
+      <PlaceLink place={place} origin={{ viewed: seq }}>
+        {whole}
+      </PlaceLink>
+    )
   return lead > 0 ? text : <span className={styles.line}>{text}</span>
 }
 

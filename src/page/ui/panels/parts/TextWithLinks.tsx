@@ -1,16 +1,17 @@
 import type { ReactNode } from 'react'
+import { openLine, type LineOrigin } from '../../../stores/follow-line.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { InlineCode } from '../../design/index.ts'
 import { useCodeReferences, type CodeReference } from './code-references.ts'
 import styles from './TextWithLinks.module.css'
 
 /** Text in which lines of the learner's files are links to the editor, and words in backticks are code. */
-export function TextWithLinks({ text }: { text: string }) {
+export function TextWithLinks({ text, origin }: { text: string; origin: LineOrigin }) {
   const places = useCodeReferences()(text)
   return places
     .map((place, i) => [
       <InlineCode key={`before-${place.from}`} text={text.slice(places[i - 1]?.to ?? 0, place.from)} />,
-      <PlaceLink key={place.from} place={place}>
+      <PlaceLink key={place.from} place={place} origin={origin}>
         {text.slice(place.from, place.to).replaceAll('`', '')}
       </PlaceLink>,
     ])
@@ -20,12 +21,14 @@ export function TextWithLinks({ text }: { text: string }) {
 /** A link instead of a button, so that the text can be selected and copied across it. */
 export function PlaceLink({
   place: { path, line },
+  origin,
   children,
 }: {
   place: Pick<CodeReference, 'path' | 'line'>
+  origin: LineOrigin
   children: ReactNode
 }) {
-  const { ui } = useLessonStores()
+  const stores = useLessonStores()
   return (
     <a
       href="#"
@@ -34,7 +37,7 @@ export function PlaceLink({
       onClick={(event) => {
         event.preventDefault()
         event.stopPropagation()
-        ui.getState().revealCode(path, line)
+        openLine(stores, origin, { file: path, line })
       }}
     >
       {children}
