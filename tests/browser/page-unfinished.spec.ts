@@ -1,3 +1,4 @@
+import { violations } from './axe.ts'
 import { look } from './look.ts'
 import { editorReady, holdSandbox, LAPTOP, SLOW, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
@@ -58,7 +59,8 @@ test('[Z20] [Z21] a drill stays paused after a reload, and its report names shor
   const report = page.getByRole('tabpanel', { name: 'Report' })
   await report.getByRole('textbox').first().fill('It was slow.')
   await expect(report.getByText('This line counts once it has 4 words.')).toBeVisible()
-  await look(page, 'report')
+  expect(await violations(page)).toEqual([])
+  await page.screenshot({ path: test.info().outputPath('report.png') })
   await button(page, 'Hand in…').click()
   await button(page, 'Hand in').click()
   await expect(report.getByRole('combobox')).toBeDisabled()

@@ -8,7 +8,7 @@ import { useSchoolSlots, type LessonMark } from '../common/school-slots.ts'
 import styles from './LessonRow.module.css'
 import { hasBegun } from './result-text.ts'
 import { usePathName } from './use-path-name.ts'
-import { useUnfinished } from './use-unfinished.ts'
+import { isUnfinished, useUnfinished } from './use-unfinished.ts'
 
 /** A lesson in a list of lessons. */
 export function LessonRow({ card }: { card: LessonCard }) {
@@ -50,11 +50,7 @@ function LessonState({ id, mark }: { id: string; mark: LessonMark | undefined })
   const progress = useProgress((state) => state.byLesson[id])
   const passed = progress?.passed.length ?? 0
   const total = progress?.total ?? 0
-  const isUnfinished = useUnfinished(
-    ({ lessons, sittings }) =>
-      lessons.includes(id) || sittings.some(({ lessonId, isDaily }) => lessonId === id && !isDaily),
-  )
-  const isStarted = isUnfinished || hasBegun(progress)
+  const isStarted = useUnfinished((state) => isUnfinished(state, id)) || hasBegun(progress)
   const words =
     mark?.words ?? (total > 0 ? `${passed} of ${total} checks passed` : isStarted ? 'Started' : 'Not started')
   const share = mark?.share ?? (passed > 0 ? passed / total : isStarted ? STARTED : 0)

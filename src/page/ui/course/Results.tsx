@@ -7,16 +7,20 @@ import type { Incident } from '../../stores/sitting/incident-history.ts'
 import { dateText } from './dates.ts'
 import { resultText } from './result-text.ts'
 import styles from './Results.module.css'
+import { isUnfinished, useUnfinished } from './use-unfinished.ts'
 
 /** The learner's best result in each of these lessons. */
 export function Results({ cards }: { cards: readonly LessonCard[] }) {
   const byLesson = useProgress((progress) => progress.byLesson)
+  const unfinished = useUnfinished((state) => state)
   return (
     <ul className={styles.results}>
       {cards.map((card) => (
         <li key={card.id}>
           <Link href={`/lesson/${card.id}`}>{card.title}</Link>{' '}
-          <span data-passed={isComplete(byLesson[card.id])}>{resultText(card, byLesson[card.id])}</span>
+          <span data-passed={isComplete(byLesson[card.id])}>
+            {resultText(card, byLesson[card.id], isUnfinished(unfinished, card.id))}
+          </span>
           {byLesson[card.id]?.defences?.slice(-1).map(({ at, score, challenges }) => (
             <span key={at}>
               {' '}

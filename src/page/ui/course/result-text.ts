@@ -8,8 +8,12 @@ export const hasBegun = (progress: LessonProgress | undefined): progress is Less
   progress !== undefined && (progress.total > 0 || (progress.steps?.length ?? 0) > 0)
 
 /** Says what the learner has achieved in a lesson, a drill or an exam. */
-export function resultText({ isSitting, minutes }: LessonCard, progress: LessonProgress | undefined): string {
-  if (!hasBegun(progress)) return `Not attempted · ${minutes} min`
+export function resultText(
+  { isSitting, minutes }: LessonCard,
+  progress: LessonProgress | undefined,
+  isUnfinished = false,
+): string {
+  if (!hasBegun(progress)) return isUnfinished ? 'Started' : `Not attempted · ${minutes} min`
   if (progress.total === 0) return 'Started'
   const points = `${progress.points} of ${countText(progress.pointsMax, 'point')}`
   if (isComplete(progress)) {

@@ -8,6 +8,10 @@ import type { UnfinishedState } from '../../stores/unfinished/unfinished.ts'
 export const useUnfinished = <T>(select: (state: UnfinishedState) => T): T =>
   useStore(useAppStores().unfinished, select)
 
+/** Whether this lesson has edits and no pass, or a sitting without a result. */
+export const isUnfinished = ({ lessons, sittings }: UnfinishedState, id: string): boolean =>
+  lessons.includes(id) || sittings.some(({ lessonId, isDaily }) => lessonId === id && !isDaily)
+
 /** [U114] Follows the clock, the learner's results and what they do in other tabs. `isAsked` must not change. */
 export function useWatchUnfinished(isAsked?: IsAsked): void {
   const { unfinished } = useAppStores()

@@ -27,11 +27,7 @@ export default function SitBar() {
           {isSitting || begun ? `${isOver ? 'Open' : 'Continue'} the ${noun}` : `Start the ${noun}…`}
         </Button>
         <div className={styles.outcome}>
-          {begun
-            ? sittingText(begun)
-            : best?.total
-              ? `Your best: ${best.points} of ${best.pointsMax}`
-              : `${minutes} minutes`}
+          {best?.total ? `Your best: ${best.points} of ${best.pointsMax}` : `${minutes} minutes`}
         </div>
         <Kbd keys="Ctrl+Enter" />
       </div>

@@ -1,5 +1,5 @@
 import { Siren } from 'lucide-react'
-import { useState } from 'react'
+import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { nextTask } from '../common/idle.ts'
@@ -10,7 +10,6 @@ import { groupByPart } from '../course/lesson-position.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { useWatchUnfinished } from '../course/use-unfinished.ts'
 import { AfterFrames } from '../home/AfterFrames.tsx'
-import { Home } from '../home/Home.tsx'
 import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
 import { useIsAsked } from '../home/use-is-asked.ts'
@@ -27,11 +26,23 @@ async function loadList() {
   return (list = await import('./CourseList.tsx'))
 }
 
+let home: typeof import('../home/Home.tsx') | null = null
+
+/** [U18] A first visit does without the top of the page that a returning learner gets. */
+function useHome(isNeeded: boolean) {
+  const [known] = useState(home)
+  const { data, problem } = useLoaded(
+    useCallback(async () => (isNeeded ? (home = await import('../home/Home.tsx')) : null), [isNeeded]),
+  )
+  return { Home: (data ?? known)?.Home, hasFailed: problem !== '' }
+}
+
 export function CourseIndex() {
   useTitle('')
   const parts = groupByPart(useAppStores().cards)
   useWatchUnfinished(useIsAsked())
   const hasBegun = useHasBegun()
+  const { Home, hasFailed } = useHome(hasBegun !== false)
   const name = usePathName()
   // While the site loads, the page appears piece by piece, from the top. Later it appears at once.
   const [known] = useState(list)
@@ -40,10 +51,13 @@ export function CourseIndex() {
   return (
     <div className={styles.page}>
       <CourseHeader />
-      {hasBegun !== null && (
+      {hasBegun !== null && (!hasBegun || Home || hasFailed) && (
         <>
           <main className={styles.main} data-lazy={isGradual || undefined}>
-            {hasBegun ? <Home /> : <Welcome />}
+            {hasBegun && Home ? <Home /> : <Welcome />}
+            {hasBegun && hasFailed && (
+              <p className={styles.none}>Your progress could not be shown. Reload the page to try again.</p>
+            )}
             <PuzzleInvitation />
             <Today />
             <AfterFrames count={isGradual ? 1 : 0}>
