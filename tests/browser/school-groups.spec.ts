@@ -19,7 +19,7 @@ import { expect, test } from './test.ts'
 
 setUpSchool()
 
-test('[SC117] [SC120] [SC152] [SC153] an instructor corrects the groups of a lesson that has hand-ins', async ({
+test('[SC117] [SC120] [SC152] [SC153] [SC190] an instructor corrects the groups of a lesson that has hand-ins', async ({
   browser,
 }) => {
   const learner = await newDevice(browser)
@@ -70,11 +70,14 @@ test('[SC117] [SC120] [SC152] [SC153] an instructor corrects the groups of a les
   const work = owner.getByRole('group', { name: 'Submission' })
   await expect(work.getByRole('heading', { name: 'Learner One, Learner Three' })).toBeVisible()
   await work.press('1')
-  const asked = owner.waitForEvent('dialog')
-  await owner.evaluate(() => void setTimeout(() => location.reload()))
-  expect((await asked).type()).toBe('beforeunload')
-  await (await asked).dismiss()
+  await work.getByLabel('Comment for the learner').fill('Typed before the reload.')
+  await owner.reload()
+  await expect(work.getByLabel('Comment for the learner')).toHaveValue('Typed before the reload.')
+  await expect(work.getByLabel('Points from marking')).toHaveText('4 of 4')
   await expect(work.getByText('Not saved')).toBeVisible()
   await work.press('s')
   await expect(owner.getByText('1 of 1 marked')).toBeVisible()
+  await expect(work.getByText('Saved', { exact: true })).toBeVisible()
+  await owner.reload()
+  await expect(work.getByText('Saved', { exact: true })).toBeVisible()
 })

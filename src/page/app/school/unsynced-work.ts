@@ -1,5 +1,6 @@
 import { tryWebStorage, readJson } from '../../stores/persist/storage.ts'
 import { readProgress } from '../../stores/progress-file.ts'
+import { typedPrefix } from '../../stores/school/typed-marks.ts'
 import type { SchoolWork } from '../../stores/school/work.ts'
 import type { AppStores } from '../../stores/stores.ts'
 import { OF_LESSON_DRAFT, type DraftSync } from './sync-lesson-drafts.ts'
@@ -43,6 +44,8 @@ export async function listUnsyncedWork(
     puzzles.length > 0 && 'Your solved puzzles.',
     isOutside && 'Your files for shared lessons, or for lessons that this class does not have.',
     hasSitting(/^defence:/) && 'A practice defence that you have not finished. A backup does not hold that either.',
+    hasValue(typedPrefix(stores.school!.store.getState().account!.id)) &&
+      'Marks and answers that you have typed, but not saved.',
     hasValue('faultline:folder:') && 'Edits that are not yet written to a folder on this computer. Open it again.',
     stores.progress.getState().problem !== '' && 'Results that this browser could not store.',
     hasSitting(/@/) &&

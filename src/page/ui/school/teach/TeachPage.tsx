@@ -23,17 +23,19 @@ import { Scheme } from './scheme/Scheme.tsx'
 import { Settings } from './Settings.tsx'
 import styles from './teach.module.css'
 import { ClassContext, REFRESH_MS, type TaughtClass } from './use-class.ts'
-import { isEdited, setView, useView } from './view.ts'
+import { isEdited, restoreTyped, setView, useView } from './view.ts'
 
 /** A class as its staff see it. */
 export function TeachPage({ classId, tab }: { classId: string; tab: string | undefined }) {
   const path = `/api/classes/${classId}`
-  const { name = 'Your class', role, isArchived = false } = useAccount()?.classes.find(({ id }) => id === classId) ?? {}
+  const account = useAccount()
+  const { name = 'Your class', role, isArchived = false } = account?.classes.find(({ id }) => id === classId) ?? {}
   const [, goTo] = useLocation()
   const items = useTabs(classId, tab)
   const selected = items.find(({ id }) => id === tab)?.id ?? 'overview'
   const poll = selected === 'overview' ? () => REFRESH_MS : undefined
   const { data: overview, problem, reload } = useResource<ClassOverview>(`${path}/overview`, poll)
+  useEffect(() => void (account && restoreTyped(account.id, classId)), [account, classId])
   useEffect(() => setView(classId, { tab: selected }), [classId, selected])
 
   const select = (id: string) => {

@@ -1,14 +1,12 @@
 import { useStore } from 'zustand/react'
 import { createStore } from 'zustand/vanilla'
-import type { Feedback, MarkChoice } from '../../../../contract/school-marking.ts'
+import type { MarkingList } from '../../../../contract/school-marking.ts'
 import type { SchemeChange } from '../../../../contract/school-scheme.ts'
+import { openTyped, type Typed } from '../../../stores/school/typed-marks.ts'
 import type { Edits } from './dates/edits.ts'
 
-/** `follows`: the revision that was on the screen when the marker began. */
-export type MarkDraft = MarkChoice & Feedback & { follows: number }
-
 /** What somebody has chosen or typed on a class's page. It outlives the page, so following a link loses nothing. */
-export interface View {
+export interface View extends Typed {
   tab: string
   /** `columns`: a part's id, or '' for the lessons under way. `passedOnly`: the lesson that narrows the rows, or ''. */
   grades: { find: string; from: number; columns: string; passedOnly: string }
@@ -19,10 +17,6 @@ export interface View {
   scheme: SchemeChange
   /** `learner` is '' for the first who is not marked. */
   marking: { lesson: string; learner: string }
-  /** Marks that are not saved, by lesson and learner. */
-  drafts: Record<string, MarkDraft>
-  /** Answers that are not sent, by question. */
-  answers: Record<string, string>
 }
 
 export const FIRST_VIEW: View = {
@@ -44,13 +38,38 @@ const views = createStore<Record<string, View>>(() => ({}))
 
 const askBeforeLeaving = (event: Event): void => event.preventDefault()
 
+const storages = new Map<string, ReturnType<typeof openTyped>>()
+
+/** [SC190] Brings back the marks and answers that were typed before a reload, and stores further ones. */
+export function restoreTyped(accountId: string, classId: string): void {
+  if (storages.has(classId)) return
+  const storage = openTyped(accountId, classId)
+  const typed = storage.read()
+  const [lesson = '', learner = ''] = Object.keys(typed.drafts)[0]?.split(' ') ?? []
+  setView(classId, { ...typed, marking: { lesson, learner } })
+  storages.set(classId, storage)
+}
+
 export function setView(classId: string, change: Partial<View>): void {
-  views.setState((all) => ({ [classId]: { ...(all[classId] ?? FIRST_VIEW), ...change } }))
-  const isUnsaved = Object.values(views.getState()).some(
-    ({ edits, scheme, drafts }) => Object.keys({ ...edits, ...drafts }).length > 0 || isEdited(scheme),
-  )
-  if (isUnsaved) addEventListener('beforeunload', askBeforeLeaving)
+  const before = views.getState()[classId] ?? FIRST_VIEW
+  const now = { ...before, ...change }
+  views.setState({ [classId]: now })
+  storages.get(classId)?.write(before, now)
+  const wouldBeLost =
+    Object.values(views.getState()).some(({ edits, scheme }) => Object.keys(edits).length > 0 || isEdited(scheme)) ||
+    [...storages.values()].some((storage) => !storage.isStored())
+  if (wouldBeLost) addEventListener('beforeunload', askBeforeLeaving)
   else removeEventListener('beforeunload', askBeforeLeaving)
+}
+
+/** A group is listed under its first member, who may have changed since its mark was begun. */
+export function draftKeyOf(
+  drafts: Typed['drafts'],
+  lesson: string,
+  { learner, partners }: MarkingList['entries'][number],
+): string {
+  const keys = [learner, ...partners].map(({ id }) => `${lesson} ${id}`)
+  return keys.find((key) => key in drafts) ?? keys[0]!
 }
 
 export function useView<Key extends keyof View>(classId: string, key: Key): [View[Key], (value: View[Key]) => void] {

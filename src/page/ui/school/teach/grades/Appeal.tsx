@@ -24,7 +24,11 @@ export function Appeal({ title = 'Questions about this grade', questions, onAnsw
       {open && (
         <Form
           button="Send the answer"
-          onSubmit={(values) => school.request('PUT', `${path}/answers/${open.id}`, values).then(onAnswered)}
+          onSubmit={async (values) => {
+            await school.request('PUT', `${path}/answers/${open.id}`, values)
+            setAnswers({ ...answers, [open.id]: '' })
+            onAnswered()
+          }}
         >
           <MessageField
             label="Your answer"

@@ -37,7 +37,7 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
   const { data, problem, reload } = useResource<LearnerInLesson>(path)
   const school = useSchool()
   const { id: classId, path: classPath, show } = useClass()
-  const [answers] = useView(classId, 'answers')
+  const [answers, setAnswers] = useView(classId, 'answers')
   const mark = () => {
     closeDialog(onClose)
     show('marking', { marking: { lesson, learner: learner.id } })
@@ -55,6 +55,7 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
         changed()
         throw new Error(`The decision was saved, but the answer was not sent: ${getErrorMessage(error)}`)
       })
+    if (open) setAnswers({ ...answers, [open.id]: '' })
     onChange()
     closeDialog(onClose)
   }

@@ -1,10 +1,10 @@
 import { pointsOfMark, sumOfMark, type MarkingList } from '../../../../../contract/school-marking.ts'
 import { signedPoints } from '../../../../../lib/signed-points.ts'
+import type { MarkDraft } from '../../../../stores/school/typed-marks.ts'
 import { Kbd } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { Select, Warning } from '../controls.tsx'
 import common from '../teach.module.css'
-import type { MarkDraft } from '../view.ts'
 import styles from './marking.module.css'
 
 /** So many items have a key. */

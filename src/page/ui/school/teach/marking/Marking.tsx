@@ -13,8 +13,9 @@ import { numberedName } from '../format-text.ts'
 import { ReleaseDialog } from '../scheme/SchemeDialog.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
-import { useView } from '../view.ts'
+import { draftKeyOf, useView } from '../view.ts'
 import { RubricDialog } from './RubricDialog.tsx'
+import { StrandedMarks } from './StrandedMarks.tsx'
 import { Work } from './Work.tsx'
 
 const STATES: Record<MarkState, string> = { unmarked: '', marked: ' ✓', outdated: ' (handed in again)' }
@@ -62,7 +63,7 @@ function MarkLesson({ lesson, choice }: { lesson: string; choice: ReactNode }) {
   const chosen = entries.find(({ learner, partners }) => [learner, ...partners].some((one) => one.id === view.learner))
   const entry = chosen ?? entries.find(({ state }) => state !== 'marked') ?? entries[0]
   const marked = entries.filter(({ state }) => state === 'marked').length
-  const unsaved = entries.filter((one) => one !== entry && `${lesson} ${one.learner.id}` in drafts).length
+  const unsaved = entries.filter((one) => one !== entry && draftKeyOf(drafts, lesson, one) in drafts)
   const isWaiting = overview.lessons.some((one) => one.lesson === lesson && one.waiting > 0)
   const own = scheme.data?.lessons.find((one) => one.lesson === lesson)
   const goTo = (learner: string, takesFocus: boolean) => {
@@ -98,14 +99,15 @@ function MarkLesson({ lesson, choice }: { lesson: string; choice: ReactNode }) {
                 <option key={learner.id} value={learner.id}>
                   {numberedName(learner)}
                   {partners.length > 0 && ' and their group'}
-                  {`${lesson} ${learner.id}` in drafts && learner !== entry.learner ? ' (not saved)' : STATES[state]}
+                  {unsaved.some((one) => one.learner === learner) ? ' (not saved)' : STATES[state]}
                 </option>
               ))}
             </Select>
             <Button onPress={() => step(-1)}>Previous</Button>
             <Button onPress={() => step(1)}>Next</Button>
             <p className={common.aside} role="status">
-              {marked} of {entries.length} marked {unsaved > 0 && <Badge meaning="degraded">{unsaved} not saved</Badge>}{' '}
+              {marked} of {entries.length} marked{' '}
+              {unsaved.length > 0 && <Badge meaning="degraded">{unsaved.length} not saved</Badge>}{' '}
               {own && <Badge>{own.held > 0 ? 'Results held back' : 'Learners see their marks'}</Badge>}
             </p>
           </>
@@ -127,6 +129,7 @@ function MarkLesson({ lesson, choice }: { lesson: string; choice: ReactNode }) {
         )}
       </div>
       {list === undefined ? <Loading what="the submissions" problem={problem} /> : <Stale problem={problem} />}
+      {list && <StrandedMarks lesson={lesson} list={list} />}
       {list?.rubric === null && (
         <p className={common.soft}>Without a rubric, you can comment on the code, but give it no points.</p>
       )}

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { Link } from 'wouter'
 import type { MarkingList, WorkToMark } from '../../../../../contract/school-marking.ts'
 import { SchoolError } from '../../../../stores/school/client.ts'
+import { fitToSubmission, type MarkDraft } from '../../../../stores/school/typed-marks.ts'
 import { Button, InlineCode, isTabKeyboardFocused } from '../../../design/index.ts'
 import { checksMaxOf, pointsText } from '../../learner/grade-text.ts'
 import { Problem } from '../../parts.tsx'
@@ -14,7 +15,7 @@ import { Appeal } from '../grades/Appeal.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { useView, type MarkDraft } from '../view.ts'
+import { draftKeyOf, useView } from '../view.ts'
 import { Code } from './Code.tsx'
 import { MarkFields, withItemToggled } from './MarkFields.tsx'
 import styles from './marking.module.css'
@@ -36,7 +37,14 @@ interface Props {
 /** Comments on an earlier submission's lines would be in the wrong places. */
 function draftOf({ mark, submission, revision }: WorkToMark): MarkDraft {
   const { items = [], adjustment = 0, text = '', comments = [] } = mark ?? {}
-  return { items, adjustment, text, comments: mark?.submission === submission ? comments : [], follows: revision }
+  return {
+    items,
+    adjustment,
+    text,
+    comments: mark?.submission === submission ? comments : [],
+    submission,
+    follows: revision,
+  }
 }
 
 /** [SC117] One submission, with its code beside the rubric. */
@@ -59,9 +67,9 @@ function LoadedWork({
   const school = useSchool()
   const { id: classId, isArchived, reload: reloadClass } = useClass()
   const [drafts, setDrafts] = useView(classId, 'drafts')
-  const key = `${lesson} ${entry.learner.id}`
+  const key = draftKeyOf(drafts, lesson, entry)
   const { [key]: typed, ...otherDrafts } = drafts
-  const draft = typed ?? draftOf(work)
+  const draft = typed ? fitToSubmission(typed, work.submission) : draftOf(work)
   const setDraft = (next: MarkDraft) => setDrafts({ ...otherDrafts, [key]: next })
   const [discards, setDiscards] = useState(0)
   const { isBusy, problem, run } = useAction()
@@ -79,7 +87,7 @@ function LoadedWork({
   const send = async (follows: number) => {
     const items = draft.items.filter((id) => list.rubric?.items.some((item) => item.id === id))
     const adjustment = list.rubric ? draft.adjustment : 0
-    await school.request('PUT', path, { ...draft, items, adjustment, submission, follows }).catch((error: unknown) => {
+    await school.request('PUT', path, { ...draft, items, adjustment, follows }).catch((error: unknown) => {
       if (error instanceof SchoolError && error.status === 409) {
         setDraft(draft)
         reload()
