@@ -23,6 +23,7 @@ const NOT_IN_BACKUP: Record<string, string> = {
   'faultline-self-test': 'removed at once',
   'faultline-folders': 'handles of folders on this machine',
   'faultline:folder': 'edits that wait to be written to a folder on this machine',
+  'faultline:typed': 'a marker’s unsaved marks and answers, which are about other people',
   'faultline:draft-versions': 'what this browser has exchanged with the learning platform',
   'faultline:cmi5-visit': 'the visit to the learning platform, which ends with the tab',
   'faultline:school-session': 'a secret: it signs its holder in',
@@ -61,6 +62,7 @@ export const WRITERS: Record<string, string[]> = {
   'page/stores/persist/project-database.ts': ['cards', 'starts', 'drafts'],
   'page/stores/persist/storage.ts': [],
   'page/stores/persist/version-database.ts': ['versions'],
+  'page/stores/school/typed-marks.ts': [],
   // This one imitates storage for a service's own page, in memory.
   'page/ui/panels/preview/shim-storage.ts': [],
   'runtime/local/snapshot-cache.ts': ['STORE'],

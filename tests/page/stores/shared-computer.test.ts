@@ -9,6 +9,7 @@ import { createStores, type AppStores } from '../../../src/page/stores/index.ts'
 import { connectLazily } from '../../../src/page/stores/persist/connection.ts'
 import { createLocalJournal, createSolvedPuzzles, localSettings } from '../../../src/page/stores/persist/local.ts'
 import { sealStorageWhen } from '../../../src/page/stores/persist/storage.ts'
+import { typedPrefix } from '../../../src/page/stores/school/typed-marks.ts'
 import type { SchoolWork } from '../../../src/page/stores/school/work.ts'
 import { fakeWebStorage } from './fake-web-storage.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
@@ -123,6 +124,8 @@ it.each(['', null])('[SC183] erases all that is nobody else’s (the guest: %j)'
   const ofGuest = storeWork('')
   const others = [...storeWork('school id-2'), ...storeWork('/course/'), ...(guest === null ? ofGuest : [])]
   storeWork('school id-1')
+  for (const id of ['id-1', 'id-2']) localStorage.setItem(`${typedPrefix(id)}class:answers:1`, '"Yes."')
+  others.push(`${typedPrefix('id-2')}class:answers:1`)
   for (const name of ['faultline-folders', 'faultline-packages', 'faultline-sandbox']) databases.add(name)
   for (const key of ['settings', 'school-class', 'folder:f', 'class-lessons:id-1', 'a-new-kind'])
     localStorage.setItem(`faultline:${key}`, '{}')
@@ -165,6 +168,7 @@ it('[SC74] names each kind of work that the school does not keep', async () => {
   ports.solvedPuzzles.add(['lost-update'])
   browser.drafts.stored.set('shared/a', { lessonId: 'shared/a', version: 1, edits: { a: '' }, open: [], active: '' })
   localStorage.setItem('faultline:sitting:school id-1:defence:part/lesson', '{}')
+  localStorage.setItem(`${typedPrefix('id-1')}class:answers:1`, '"Yes."')
   localStorage.setItem('faultline:folder:f', '{}')
-  expect((await list()).join('\n')).toMatch(/puzzles.*\n.*shared lessons.*\n.*defence.*\n.*folder/)
+  expect((await list()).join('\n')).toMatch(/puzzles.*\n.*shared lessons.*\n.*defence.*\nMarks.*\n.*folder/)
 })
