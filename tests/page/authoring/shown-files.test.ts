@@ -117,3 +117,12 @@ it.each([
   expect(shown().rename(from, to)).toContain(why)
   expect(draft()).toEqual(files)
 })
+
+it('[AU5] deleting a folder of the starter keeps its solution and its mutants, and can be undone', async () => {
+  const { workspace, shown, draft } = open({ kind: 'starter' }, REFERRING)
+  shown().remove('orders')
+  const lost = Object.keys(REFERRING).filter((path) => !Object.hasOwn(draft(), path))
+  expect(lost.sort()).toEqual(['start/orders/data/a.json', `start/${MAIN}`])
+  await undoLoss(workspace, shown().lost[0]!)
+  expect(draft()).toEqual(REFERRING)
+})
