@@ -1,4 +1,4 @@
-import type { IDBPDatabase, OpenDBCallbacks } from 'idb'
+import { unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb'
 import { isStorageSealed } from './storage.ts'
 
 export type Handlers<Tables> = Pick<OpenDBCallbacks<Tables>, 'blocking' | 'terminated'>
@@ -12,6 +12,21 @@ export const nameDatabase = (kind: string, owner: string): string => (owner === 
  */
 export const isConnectionLost = (error: unknown): boolean =>
   error instanceof Error && ['InvalidStateError', 'UnknownError'].includes(error.name)
+
+/**
+ * When a transaction is aborted, its requests reject, and whoever waits for one handles that. idb rejects `done` too,
+ * which nobody may be waiting for, not even idb's own `get`.
+ */
+function withoutUncaughtAborts<Tables>(db: IDBPDatabase<Tables>): IDBPDatabase<Tables> {
+  const connection = unwrap(db as IDBPDatabase)
+  const begin = connection.transaction.bind(connection)
+  connection.transaction = (...given) => {
+    const transaction = begin(...given)
+    wrap(transaction).done.catch(() => {})
+    return transaction
+  }
+  return db
+}
 
 /** Does some work in a database. The work may be done a second time, so it has to be one transaction. */
 export type UseDatabase<Tables> = <T>(work: (db: IDBPDatabase<Tables>) => Promise<T>) => Promise<T>
@@ -37,7 +52,7 @@ export function connectLazily<Tables>(
   const attempt: UseDatabase<Tables> = async (work) => {
     // Even reading would create an erased database again.
     if (isStorageSealed()) throw new DOMException('The work was erased.', 'NotFoundError')
-    const connection = (opening ??= open(handlers))
+    const connection = (opening ??= open(handlers).then(withoutUncaughtAborts))
     let db: IDBPDatabase<Tables> | undefined
     try {
       return await work((db = await connection))
