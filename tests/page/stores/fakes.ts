@@ -13,6 +13,7 @@ import type {
   Timers,
   UnwrittenEdits,
 } from '../../../src/page/stores/index.ts'
+import { createPatientStorage } from '../../../src/page/stores/persist/patient-storage.ts'
 import type { Version, VersionStorage } from '../../../src/page/stores/versions/types.ts'
 import * as runLinks from '../../../src/page/app/run-links.ts'
 import { fakeRuntime, type FakeRuntime } from '../ui/fake-runtime.ts'
@@ -90,6 +91,12 @@ export function fakeBrowser(): FakeBrowser {
     tab(runtime = fakeRuntime()) {
       const timers = fakeTimers()
       const tabs = channel(listeners)
+      const local = {
+        read: (name: string) => JSON.parse(browser.sittings.get(name) ?? 'null') as unknown,
+        write: (name: string, value: unknown) => Boolean(browser.sittings.set(name, JSON.stringify(value))),
+        remove: (name: string) => void browser.sittings.delete(name),
+      }
+      const patient = createPatientStorage(timers, local)
       return {
         runtime,
         timers,
@@ -123,8 +130,8 @@ export function fakeBrowser(): FakeBrowser {
             },
           },
           sittings: {
-            read: (name) => JSON.parse(browser.sittings.get(name) ?? 'null') as unknown,
-            write: (name, value) => Boolean(browser.sittings.set(name, JSON.stringify(value))),
+            read: patient.read,
+            write: (name, value, waits) => (waits ? patient : local).write(name, value),
           },
           progress: {
             load: async () => {

@@ -5,7 +5,7 @@ import { readJson, tryWebStorage, writeJson } from './storage.ts'
 
 /** [U98] JSON in localStorage. What the browser refuses can still be read in this tab, and is stored once it has room. */
 export interface PatientStorage {
-  read(key: string): unknown
+  read(this: void, key: string): unknown
   /** Returns false if the browser refuses. */
   write(key: string, value: unknown): boolean
   remove(key: string): void
@@ -13,14 +13,25 @@ export interface PatientStorage {
   isWaiting: StoreApi<boolean>
 }
 
-const storedText = (key: string) => tryWebStorage((storage) => storage.getItem(key)) ?? null
+/** The storage underneath. */
+type JsonStorage = Omit<PatientStorage, 'isWaiting'>
 
-/** Without `timers`, a refused value waits for the next write of its key. */
-export function createPatientStorage(timers?: Timers): PatientStorage {
+const LOCAL: JsonStorage = {
+  read: readJson,
+  write: writeJson,
+  remove: (key) => void tryWebStorage((storage) => storage.removeItem(key)),
+}
+
+/**
+ * Without `timers`, a refused value waits for the next write of its key. A key such as `exam:clock` waits as long as
+ * `exam` does, because it would otherwise describe the older value.
+ */
+export function createPatientStorage(timers?: Timers, storage = LOCAL): PatientStorage {
   /** `over`: the stored text that the value is to replace. */
-  const refused = new Map<string, { value: unknown; over: string | null }>()
+  const refused = new Map<string, { value: unknown; over: string }>()
   const isWaiting = createStore(() => false)
   const retry = timers && retrier(timers, storeRefused)
+  const storedText = (key: string): string => JSON.stringify(storage.read(key) ?? null)
 
   function report(): void {
     isWaiting.setState(refused.size > 0, true)
@@ -31,21 +42,31 @@ export function createPatientStorage(timers?: Timers): PatientStorage {
     if (refused.has(key) && refused.get(key)!.over !== storedText(key)) refused.delete(key)
     return refused.get(key)
   }
+  /** Returns whether the key has no refused value any more. */
+  function flush(key: string): boolean {
+    const entry = waiting(key)
+    return entry === undefined || store(key, entry.value)
+  }
+  function store(key: string, value: unknown): boolean {
+    const isStored = flush(key.replace(/:?[^:]*$/, '')) && storage.write(key, value)
+    if (isStored) refused.delete(key)
+    else refused.set(key, { value, over: storedText(key) })
+    return isStored
+  }
   function storeRefused(): void {
-    for (const [key, { value }] of refused) if (waiting(key) && writeJson(key, value)) refused.delete(key)
+    for (const key of refused.keys()) flush(key)
     report()
   }
   return {
     isWaiting,
-    read: (key) => waiting(key)?.value ?? readJson(key),
+    read: (key) => waiting(key)?.value ?? storage.read(key),
     write(key, value) {
-      if (writeJson(key, value)) refused.delete(key)
-      else refused.set(key, { value, over: storedText(key) })
+      const isStored = store(key, value)
       report()
-      return !refused.has(key)
+      return isStored
     },
     remove(key) {
-      tryWebStorage((storage) => storage.removeItem(key))
+      storage.remove(key)
       refused.delete(key)
       report()
     },

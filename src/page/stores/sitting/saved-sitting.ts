@@ -47,8 +47,6 @@ export interface FinishedSitting {
 export class KeptSitting {
   readonly #storage: SittingStorage
   readonly name: string
-  /** What the browser has refused to store. It is newer than what the storage has. */
-  readonly #refused: { record?: SittingRecord | undefined; clock?: Clock | undefined; saved?: string | undefined } = {}
 
   constructor(storage: SittingStorage, name: string) {
     this.#storage = storage
@@ -65,36 +63,30 @@ export class KeptSitting {
     const record = this.#record()
     if (record === undefined || record.handedIn === null) return null
     const draft = this.readClock()?.draft ?? ''
-    const isSaved = (this.#refused.saved ?? this.#storage.read(`${this.name}:saved`)) === draft
+    const isSaved = this.#storage.read(`${this.name}:saved`) === draft
     return { isSaved, save: () => this.save(record, draft) }
   }
 
   /** Returns the text of a sitting's file. `draft`, from its clock, says which sitting has been saved. */
   save(record: SittingRecord, draft: string): string {
-    this.#refused.saved = this.#storage.write(`${this.name}:saved`, draft) ? undefined : draft
+    this.#storage.write(`${this.name}:saved`, draft, true)
     return JSON.stringify(record)
   }
 
   #record(): SittingRecord | undefined {
-    return sittingRecordSchema.safeParse(this.#refused.record ?? this.#storage.read(this.name)).data
+    return sittingRecordSchema.safeParse(this.#storage.read(this.name)).data
   }
 
   readClock(): Clock | undefined {
-    return clockSchema.safeParse(this.#refused.clock ?? this.#storage.read(`${this.name}:clock`)).data
+    return clockSchema.safeParse(this.#storage.read(`${this.name}:clock`)).data
   }
 
-  /** Returns false if the browser refuses. */
+  /** These return false if the browser refuses. The value then waits in this tab until there is room. */
   writeRecord(record: SittingRecord): boolean {
-    this.#refused.record = this.#storage.write(this.name, record) ? undefined : record
-    return this.#refused.record === undefined
+    return this.#storage.write(this.name, record, true)
   }
 
-  /**
-   * The same. A refused record is written first, because the stored one is older and may be that of another sitting.
-   */
   writeClock(clock: Clock): boolean {
-    const hasRecord = this.#refused.record === undefined || this.writeRecord(this.#refused.record)
-    this.#refused.clock = hasRecord && this.#storage.write(`${this.name}:clock`, clock) ? undefined : clock
-    return this.#refused.clock === undefined
+    return this.#storage.write(`${this.name}:clock`, clock, true)
   }
 }
