@@ -42,6 +42,7 @@ import {
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
+import { askBeforeClosing } from './ask-before-closing.ts'
 import { findBuiltLab, cacheBuiltLab } from './built-labs.ts'
 import { chosenRuntime } from './chosen-runtime.ts'
 import { chosenVariant, linkedVariant } from './chosen-variant.ts'
@@ -167,7 +168,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
         })
   }
   let projects: ProjectStorage | undefined
-  const local = createPatientStorage(pageTimers)
+  const [local, journalled] = [createPatientStorage(pageTimers), createPatientStorage(pageTimers)]
   const solvedPuzzles = createSolvedPuzzles(owner, local)
   const ports: StorePorts = {
     runtime,
@@ -201,8 +202,8 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     links: () => import('./run-links.ts'),
     drafts: database.drafts,
     progress: database.progress,
-    // A refused journal needs no warning: the draft follows it at once, and has its own.
-    journal: createLocalJournal(owner, place, createPatientStorage(pageTimers)),
+    // A refused journal needs no bar: the draft follows it at once, and has its own warning.
+    journal: createLocalJournal(owner, place, journalled),
     folders: folderPicker(window, newId),
     folderJournal: localFolderJournal,
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
@@ -238,6 +239,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     ports,
   )
   stores.lacksRoom = local.isWaiting
+  askBeforeClosing(stores.progress, local.isWaiting, journalled.isWaiting)
   stores.dailyReview = async () => (await import('./daily-review.ts')).openDailyReview(stores, ports)
   stores.defences = async () => (await import('./defence/open.ts')).openDefences(stores, ports)
   if (puzzles) {

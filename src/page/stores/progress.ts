@@ -14,6 +14,8 @@ export interface ProgressState {
   byLesson: Readonly<Record<string, LessonProgress>>
   /** Why progress is not stored, in words for the learner; '' while it is. */
   problem: string
+  /** The browser has refused a result, which is therefore only in this tab. */
+  isWaiting: boolean
   load(): Promise<void>
   /** Takes over what other tabs have stored since. */
   refresh(): Promise<void>
@@ -54,7 +56,7 @@ export function createProgress(
     const retry = timers && retrier(timers, storeRefused)
     const report = (): void => {
       const problem = isUnread || unstored.size > 0 ? NOT_STORED : ''
-      if (problem !== get().problem) set({ problem })
+      set({ problem, isWaiting: unstored.size > 0 })
       if (problem !== '') retry?.soon()
     }
     async function storeRefused(): Promise<void> {
@@ -89,6 +91,7 @@ export function createProgress(
       loaded: false,
       byLesson: {},
       problem: '',
+      isWaiting: false,
       async load() {
         const stored = await read().catch(() => null)
         isUnread = stored === null

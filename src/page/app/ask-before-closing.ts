@@ -1,0 +1,18 @@
+import type { StoreApi } from 'zustand/vanilla'
+import { isStorageSealed } from '../stores/persist/storage.ts'
+import type { ProgressStore } from '../stores/progress.ts'
+
+/** After an erasing sign-out, nothing may keep the page open. */
+const ask = (event: Event): void => void (isStorageSealed() || event.preventDefault())
+
+/**
+ * [U94] Has the browser ask before it closes or reloads a tab that has the only copy of some work. The listener is
+ * there only meanwhile, because Firefox does not cache a page that has one.
+ */
+export function askBeforeClosing(progress: ProgressStore, ...waiting: StoreApi<boolean>[]): void {
+  const follow = (): void => {
+    if (progress.getState().isWaiting || waiting.some((one) => one.getState())) addEventListener('beforeunload', ask)
+    else removeEventListener('beforeunload', ask)
+  }
+  for (const store of [progress, ...waiting]) store.subscribe(follow)
+}
