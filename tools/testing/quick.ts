@@ -34,7 +34,7 @@ const SLOW: Record<string, string> = {
     scaffold/running`,
   node: 'index-setting lock-file package-groups sandbox-flags versions',
   page: `app/experiment app/import/import app/lms/hosted app/lms/package app/lms/resume-data app/packages
-    app/self-test stores/autosave stores/breaks stores/certificate stores/cluster stores/guards stores/own-course
+    app/self-test simulation/long stores/autosave stores/breaks stores/certificate stores/cluster stores/guards stores/own-course
     stores/sitting-checkpoints stores/sitting stores/syntax-errors stores/terminal ui/commands ui/editor/lessons
     ui/editor/python ui/editor/ruff ui/explanations/real-messages ui/panels/map-lessons ui/panels/map
     ui/panels/timebar ui/prose-links ui/sandbox-files`,

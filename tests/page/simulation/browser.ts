@@ -2,7 +2,7 @@
 
 export const LESSONS = ['first lesson', 'second lesson'] as const
 /** The drill can be paused for ever, but the exam only for a while. */
-export const SITTINGS = ['drill', 'exam'] as const
+const SITTINGS = ['drill', 'exam'] as const
 /** The places that have an editor. `draft` is a lesson in the lesson editor. Each person has one of each. */
 export const DESKS = [...LESSONS, ...SITTINGS, 'project', 'draft'] as const
 
@@ -51,7 +51,7 @@ export interface Screen {
   text: string | null
   /** `conflict`: the person has to choose between two versions. */
   lock: 'editing' | 'reading' | 'conflict'
-  /** `unsaved`: the page says that it cannot store some work. */
+  /** `unsaved`: the page says that it cannot store some work, or would ask before it is closed. */
   save: 'saved' | 'saving' | 'unsaved'
   /** The buttons that are enabled. */
   buttons: Button[]

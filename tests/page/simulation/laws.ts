@@ -10,7 +10,7 @@ import {
   type Screen,
   type Stored,
 } from './browser.ts'
-import { isSitting, type Ledger } from './ledger.ts'
+import type { Ledger, Sitting } from './ledger.ts'
 
 /** All that is known after a step. */
 export interface Evidence {
@@ -37,6 +37,9 @@ function resultsOf({ stored, browser: { accountIds } }: Evidence, person: Person
     name.endsWith('/progress') && isTheirs(name) ? [value as LessonProgress] : [],
   )
 }
+
+const isUnknown = (place: Place | null, { isOvernight, isInDoubt }: Sitting): boolean =>
+  isInDoubt || (place === 'exam' && isOvernight)
 
 /** [U89] */
 const typedWorkIsShown: Law = ({ ledger, screen, isAtRest, isHealthy }) => {
@@ -74,19 +77,15 @@ const nothingUnconfirmed: Law = (evidence) => {
   }
   const sitting = screen.place && ledger.of(screen.person).sittings.get(screen.place)
   if (screen.clock !== null && !sitting) return `The ${screen.place} has begun, but its conditions were not accepted.`
-  const mayHaveRunOut = screen.place === 'exam' && sitting?.isOvernight
-  return (
-    screen.clock === 'over' && !sitting!.isHandedIn && !mayHaveRunOut && `The ${screen.place} has handed itself in.`
-  )
+  const isOver = screen.clock === 'over' && !sitting!.isHandedIn && !isUnknown(screen.place, sitting!)
+  return isOver && `The ${screen.place} has handed itself in.`
 }
 
 /** [U91] */
 const pauseHolds: Law = ({ ledger, screen }) => {
   const sitting = screen.place && ledger.of(screen.person).sittings.get(screen.place)
-  const isUsedUp = screen.place === 'exam' && sitting?.isOvernight
-  return (
-    sitting?.isPaused && !isUsedUp && screen.clock === 'running' && `The paused ${screen.place} runs again unasked.`
-  )
+  const isPaused = sitting?.isPaused && !isUnknown(screen.place, sitting)
+  return isPaused && screen.clock === 'running' && `The paused ${screen.place} runs again unasked.`
 }
 
 /** [U91] */
@@ -96,7 +95,7 @@ const unfinishedIsListed: Law = ({ ledger, screen: { person, unfinished }, isAtR
   const isBegun = (lesson: Place) => ledger.wordsAt(person, lesson).some(({ onlyIn }) => onlyIn === null)
   const expected: Place[] = [
     ...LESSONS.filter((lesson) => isBegun(lesson) && !ledger.of(person).solved.has(lesson)),
-    ...[...sittings].flatMap(([place, { isHandedIn }]) => (isSitting(place) && !isHandedIn ? [place] : [])),
+    ...[...sittings].flatMap(([place, sitting]) => (sitting.isHandedIn || isUnknown(place, sitting) ? [] : [place])),
     ...(review === 'due' ? ['review' as const] : []),
   ]
   const hidden = expected.find((place) => !unfinished.includes(place))

@@ -1,4 +1,4 @@
-import { DESKS, SITTINGS, type Desk, type Person, type Place, type Screen, type Tab } from './browser.ts'
+import { DESKS, type Desk, type Person, type Place, type Screen, type Tab } from './browser.ts'
 
 /** Something that a person has typed, or a pass that they have earned. */
 export interface Work {
@@ -10,11 +10,13 @@ export interface Work {
   onlyIn: Tab | null
 }
 
-interface Sitting {
+export interface Sitting {
   isPaused: boolean
   isHandedIn: boolean
   /** A night has passed, which uses up an exam's pause and its time. */
   isOvernight: boolean
+  /** The page has said that it could not store what was done with it. */
+  isInDoubt: boolean
 }
 
 /** What one person has done. */
@@ -29,10 +31,11 @@ class Account {
   review: 'none' | 'answered' | 'due' = 'none'
   /** They have erased their work, and have not signed in since. */
   isErased = false
+  /** A night has passed since they signed in, which ends a session on a shared computer. */
+  mayBeExpired = false
 }
 
 export const isDesk = (place: Place | null): place is Desk => DESKS.some((desk) => desk === place)
-export const isSitting = (place: Place | null): boolean => SITTINGS.some((sitting) => sitting === place)
 
 /** The model: what the people have done, and so what the page owes them. It knows nothing of how the page stores it. */
 export class Ledger {
@@ -41,6 +44,9 @@ export class Ledger {
   /** All words that were ever typed, with their authors. */
   readonly authors = new Map<string, Person>()
   readonly #accounts = { guest: new Account(), 'Learner One': new Account(), 'Learner Two': new Account() }
+
+  /** Other things that a tab has not yet called saved, each with what follows if it is lost. */
+  #pending: { tab: Tab; lose(): void }[] = []
 
   of(person: Person): Account {
     return this.#accounts[person]
@@ -59,6 +65,16 @@ export class Ledger {
     this.owed = this.owed.filter((work) => !isLost(work))
   }
 
+  notePending(tab: Tab, lose: () => void): void {
+    this.#pending.push({ tab, lose })
+  }
+
+  /** Whoever leaves a page that says it cannot store their work has been told that they lose it. */
+  forgiveUnsaved(tab: Tab): void {
+    this.forgive(({ onlyIn }) => onlyIn === tab)
+    for (const pending of this.#pending) if (pending.tab === tab) pending.lose()
+  }
+
   /** Returns new words, none of which is a part of others. */
   invent(person: Person, kind: 'typed' | 'sent' | 'secret'): string {
     const words = `${kind}_${this.authors.size}_end`
@@ -68,17 +84,19 @@ export class Ledger {
 
   passNight(): void {
     for (const account of Object.values(this.#accounts)) {
+      account.mayBeExpired = true
       if (account.review === 'answered') account.review = 'due'
       for (const sitting of account.sittings.values()) sitting.isOvernight = true
     }
   }
 
   /** Takes note of what a tab has told the person. */
-  see(tab: Tab, { place, person, save, lock, hasPassed, clock }: Screen): void {
+  see(tab: Tab, { place, person, save, lock, hasPassed, clock }: Screen, isAtRest: boolean): void {
     if (hasPassed && isDesk(place) && !this.hasPassed(person, place))
       this.owed.push({ person, desk: place, words: null, onlyIn: tab })
-    if (save === 'saved' && lock !== 'conflict')
-      for (const work of this.owed) if (work.onlyIn === tab && work.desk === place) work.onlyIn = null
+    if (save === 'saved' && lock === 'editing')
+      for (const work of this.owed) if (work.onlyIn === tab && work.desk === place && isAtRest) work.onlyIn = null
+    if (save === 'saved' && isAtRest) this.#pending = this.#pending.filter((pending) => pending.tab !== tab)
     const sitting = place && this.of(person).sittings.get(place)
     if (sitting && clock === 'over') sitting.isHandedIn = true
   }

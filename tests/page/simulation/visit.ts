@@ -23,7 +23,7 @@ export class Visit {
   #isOffline = false
   #isFull = false
   /** Who has asked to erase their work. The page then either does that, or asks first. */
-  #erasing: Person | null = null
+  #erasing: { person: Person; isWarned: boolean } | null = null
 
   constructor(browser: Browser) {
     this.#browser = browser
@@ -46,7 +46,7 @@ export class Visit {
     const [browser, ledger, front] = [this.#browser, this.#ledger, this.#front]
     const screen = (front.screen = await front.tab.look())
     if (!screen.isLabUp) Object.assign(front, { sent: [], isRewound: false })
-    if (this.#erasing !== null && screen.person !== this.#erasing) this.#noteErasing(this.#erasing)
+    if (this.#erasing !== null && screen.person !== this.#erasing.person) this.#noteErasing(this.#erasing)
     this.#erasing = null
     const stored = await browser.stored()
     const state = { isAtRest: !isHasty, isHealthy: !this.#isOffline && !this.#isFull }
@@ -55,7 +55,7 @@ export class Visit {
       const broken = law(evidence)
       if (broken) throw new Violation(broken)
     }
-    ledger.see(front.tab, screen)
+    ledger.see(front.tab, screen, !isHasty)
   }
 
   /** Mends everything, restarts the browser, and has each person look for all their work. */
@@ -94,7 +94,8 @@ export class Visit {
     if (step.do === 'open a tab') return this.#openTab()
     const [ledger, front] = [this.#ledger, this.#front]
     const { tab, screen } = front
-    if (['visit', 'back', 'reload', 'close', 'sign in'].includes(step.do)) this.#leave()
+    const isSignOut = step.do === 'press' && step.button === 'sign out'
+    if (isSignOut || ['visit', 'back', 'reload', 'close', 'sign in'].includes(step.do)) this.#leave()
     switch (step.do) {
       case 'visit':
         return tab.visit(step.place)
@@ -136,7 +137,7 @@ export class Visit {
         await tab.press(step.button, step.clicks)
         return this.#notePress(step.button)
       case 'sign in':
-        ledger.of(step.learner).isErased = false
+        Object.assign(ledger.of(step.learner), { isErased: false, mayBeExpired: false })
         return tab.signIn(step.learner, step.isShared)
       case 'suffer':
         if (step.trouble === 'pass midnight') ledger.passNight()
@@ -152,11 +153,10 @@ export class Visit {
     this.#tabs.unshift({ tab, screen: await tab.look(), sent: [], isRewound: false })
   }
 
-  /** Whoever leaves a page that says it cannot store their work has been told that they lose it. */
   #leave(): void {
     const { tab, screen } = this.#front
     Object.assign(this.#front, { sent: [], isRewound: false })
-    if (screen.save === 'unsaved' || screen.lock === 'conflict') this.#ledger.forgive(({ onlyIn }) => onlyIn === tab)
+    if (screen.save === 'unsaved' || screen.lock === 'conflict') this.#ledger.forgiveUnsaved(tab)
   }
 
   /** A double click is one decision. */
@@ -167,6 +167,9 @@ export class Visit {
     const sitting = account.sittings.get(place!)
     const isHere = (work: Work): boolean => work.person === person && work.desk === place && work.words !== null
     const meaning = button === 'confirm' ? (`confirm ${question!}` as const) : button
+    if (meaning === 'answer') ledger.notePending(front.tab, () => (account.review = 'none'))
+    if (['begin', 'pause', 'resume', 'confirm hand in'].includes(meaning))
+      ledger.notePending(front.tab, () => Object.assign(account.sittings.get(place!) ?? {}, { isInDoubt: true }))
     switch (meaning) {
       case 'solve':
         return void account.solved.add(place!)
@@ -177,7 +180,10 @@ export class Visit {
       case 'keep theirs':
         return ledger.forgive((work) => isHere(work) && work.onlyIn === front.tab)
       case 'begin':
-        return void account.sittings.set(place!, sitting ?? { isPaused: false, isHandedIn: false, isOvernight: false })
+        return void account.sittings.set(
+          place!,
+          sitting ?? { isPaused: false, isHandedIn: false, isOvernight: false, isInDoubt: false },
+        )
       case 'pause':
       case 'resume':
         return void (sitting!.isPaused = meaning === 'pause')
@@ -188,18 +194,23 @@ export class Visit {
       case 'rewind':
         return void (front.isRewound = true)
       case 'confirm erase':
-        // The dialog has named what the school lacks.
-        ledger.forgive((work) => work.person === person)
-        return this.#noteErasing(person)
       case 'sign out and erase':
-        return void (this.#erasing = person)
+        return void (this.#erasing = { person, isWarned: meaning === 'confirm erase' })
       default:
     }
   }
 
-  #noteErasing(person: Person): void {
-    const account = this.#ledger.of(person)
-    account.isErased = true
-    account.sittings.clear()
+  /** The warning names what the school lacks, and the guest's work. The school has the lessons, if it can be reached. */
+  #noteErasing({ person, isWarned }: { person: Person; isWarned: boolean }): void {
+    const ledger = this.#ledger
+    ledger.of(person).isErased = true
+    if (!isWarned) return
+    const isAtSchool = ({ desk }: Work): boolean =>
+      desk.endsWith('lesson') && !this.#isOffline && !this.#isFull && !ledger.of(person).mayBeExpired
+    ledger.forgive((work) => work.person === 'guest' || (work.person === person && !isAtSchool(work)))
+    for (const account of [ledger.of(person), ledger.of('guest')]) {
+      account.sittings.clear()
+      account.review = 'none'
+    }
   }
 }

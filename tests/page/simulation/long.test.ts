@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import { useSchool } from '../../school/fixture.ts'
+import { explore } from './explore.ts'
+import { launchStores } from './stores/launch.ts'
+import { enrolLearners } from './stores/school.ts'
+import { IDS } from './stores/site.ts'
+
+const { SIMULATION_STEPS = '4000', SIMULATION_SEED = '1' } = process.env
+const school = useSchool([IDS['first lesson'], IDS['second lesson']])
+
+it(
+  '[U89] [U90] [U91] [U92] [U93] the stores keep the laws, on a static site and in a school',
+  { timeout: 0 },
+  async () => {
+    const launch = async (seed: number) => launchStores(seed, seed % 4 === 0 ? await enrolLearners(school) : undefined)
+    const { violations, taken } = await explore(launch, Number(SIMULATION_SEED), Number(SIMULATION_STEPS))
+    console.table(taken)
+    expect(violations.join('\n\n')).toBe('')
+  },
+)
