@@ -5,21 +5,25 @@
  * - One mark is in sessionStorage, where the same tab finds it after a reload.
  * - The other is in localStorage, for a learner who opens a new tab instead. It exists only while the tab is in view,
  *   and soon expires: a phone ends hidden pages without notice, and so does a computer that is switched off.
+ *
+ * The marks ignore the seal of an erasure, or a tab that restarts after one would seem to have been killed.
  */
 import { toHex } from '../../lib/bytes.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import { setMemoryShortage, TAB_KEY } from '../stores/persist/out-of-memory.ts'
-import { tryWebStorage, readJson } from '../stores/persist/storage.ts'
+import { tryUnsealed } from '../stores/persist/storage.ts'
 
 /** In milliseconds. */
 const RENEWED_EVERY = 30_000
 const EXPIRES_AFTER = 180_000
 
 const lockOf = (id: string): string => `${TAB_KEY} ${id}`
-const sessionMark = (): string | null => tryWebStorage(() => sessionStorage.getItem(TAB_KEY)) ?? null
-const sharedMark = () => readJson(TAB_KEY) as { id?: string; at?: number } | null | undefined
+const sessionMark = (): string | null => tryUnsealed(() => sessionStorage.getItem(TAB_KEY)) ?? null
+const sharedMark = () =>
+  parseJson(tryUnsealed((storage) => storage.getItem(TAB_KEY)) ?? '') as { id?: string; at?: number } | null | undefined
 
 function removeSharedMark(id: string | null | undefined): void {
-  if (sharedMark()?.id === id) tryWebStorage((storage) => storage.removeItem(TAB_KEY))
+  if (sharedMark()?.id === id) tryUnsealed((storage) => storage.removeItem(TAB_KEY))
 }
 
 /** Null on a page without locks, such as one that is served over plain HTTP. */
@@ -38,7 +42,7 @@ async function examineMarks(): Promise<void> {
     if ((document as { wasDiscarded?: boolean }).wasDiscarded) setMemoryShortage('discarded')
     else if (wasReloaded()) setMemoryShortage('tab')
   }
-  tryWebStorage(() => sessionStorage.removeItem(TAB_KEY))
+  tryUnsealed(() => sessionStorage.removeItem(TAB_KEY))
   // The other tab may have closed while the locks were listed.
   if (other?.id === undefined || held === null || isAlive(other.id) || sharedMark()?.id !== other.id) return
   if (Date.now() - (other.at ?? 0) < EXPIRES_AFTER) setMemoryShortage('tab')
@@ -55,18 +59,18 @@ function markTab(): void {
   const { signal } = left
   const renew = (): void => {
     if (document.hidden) removeSharedMark(id)
-    else tryWebStorage((storage) => storage.setItem(TAB_KEY, JSON.stringify({ id, at: Date.now() })))
+    else tryUnsealed((storage) => storage.setItem(TAB_KEY, JSON.stringify({ id, at: Date.now() })))
   }
   const mark = (): Promise<void> =>
     new Promise((release) => {
       if (signal.aborted) return release()
-      tryWebStorage(() => sessionStorage.setItem(TAB_KEY, id))
+      tryUnsealed(() => sessionStorage.setItem(TAB_KEY, id))
       renew()
       const timer = setInterval(renew, RENEWED_EVERY)
       document.addEventListener('visibilitychange', renew, { signal })
       signal.addEventListener('abort', () => {
         clearInterval(timer)
-        tryWebStorage(() => sessionStorage.removeItem(TAB_KEY))
+        tryUnsealed(() => sessionStorage.removeItem(TAB_KEY))
         removeSharedMark(id)
         release()
       })

@@ -58,7 +58,6 @@ export const WRITERS: Record<string, string[]> = {
   'page/stores/persist/durability.ts': [],
   'page/stores/persist/local.ts': [],
   'page/stores/persist/out-of-memory.ts': [],
-  'page/stores/persist/patient-storage.ts': [],
   'page/stores/persist/project-database.ts': ['cards', 'starts', 'drafts'],
   'page/stores/persist/storage.ts': [],
   'page/stores/persist/version-database.ts': ['versions'],

@@ -1,6 +1,7 @@
 import type { IDBPDatabase } from 'idb'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Account } from '../../../src/contract/school.ts'
+import { watchTab } from '../../../src/page/app/killed-tab.ts'
 import { eraseStorage, sealOnErasure } from '../../../src/page/app/school/erase-storage.ts'
 import { shareSession } from '../../../src/page/app/school/share-session.ts'
 import { hasSharedSession, readSession, writeSession } from '../../../src/page/app/school/stored-session.ts'
@@ -72,7 +73,10 @@ it('[SC182] a new tab gets the shared session, which ends in all tabs together',
   const first = open()
   writeSession(sessionOf('one'))
   await first.load()
-  await open().load()
+  const second = open()
+  const loading = second.load()
+  second.timers.pass(1000)
+  await loading
   expect(readSession()).toMatchObject(sessionOf('one'))
   expect(JSON.stringify({ ...localStorage })).not.toContain('token of')
   writeSession(null)
@@ -148,6 +152,19 @@ it('[SC183] a tab that has missed the erasure stores nothing afterwards', async 
   const use = connectLazily(async () => (databases.add('faultline:school id-1'), {} as IDBPDatabase))
   await expect(use(async () => {})).rejects.toThrow('erased')
   expect([...databases, ...Object.keys(localStorage)]).toEqual(['faultline:erasure'])
+})
+
+it('[K26] a tab that restarts after an erasure does not seem to have been killed', async () => {
+  const page = Object.assign(new EventTarget(), { localStorage })
+  vi.stubGlobal('window', page).stubGlobal('document', page).stubGlobal('navigator', {})
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page))
+  newTab()
+  sealOnErasure()
+  await watchTab()
+  await eraseStorage({ account: 'id-1', guest: '' }, () => 'new')
+  expect(Object.keys(localStorage)).toContain('faultline:running-tab')
+  page.dispatchEvent(new Event('pagehide'))
+  expect(Object.keys(localStorage)).toEqual(['faultline:erasure'])
 })
 
 it('[SC74] names each kind of work that the school does not keep', async () => {
