@@ -2,8 +2,12 @@ import type { StoreApi } from 'zustand/vanilla'
 import { isStorageSealed } from '../stores/persist/storage.ts'
 import type { ProgressStore } from '../stores/progress.ts'
 
-/** After an erasing sign-out, nothing may keep the page open. */
-const ask = (event: Event): void => void (isStorageSealed() || event.preventDefault())
+let isSignedOut = false
+
+/** Once its learner has signed out in another tab, the next person must not be able to keep this page open. */
+export const closeUnasked = (): void => void (isSignedOut = true)
+
+const ask = (event: Event): void => void (isSignedOut || isStorageSealed() || event.preventDefault())
 
 /**
  * [U94] Has the browser ask before it closes or reloads a tab that has the only copy of some work. The listener is

@@ -91,9 +91,12 @@ export class Ledger {
   }
 
   /** Takes note of what a tab has told the person. */
-  see(tab: Tab, { place, person, save, lock, hasPassed, clock }: Screen, isAtRest: boolean): void {
+  see(tab: Tab, { place, person, text, save, lock, hasPassed, clock }: Screen, isAtRest: boolean): void {
     if (hasPassed && isDesk(place) && !this.hasPassed(person, place))
       this.owed.push({ person, desk: place, words: null, onlyIn: tab })
+    // A tab that takes over also takes what the other could not store.
+    for (const work of this.wordsAt(person, place))
+      if (work.onlyIn !== null && lock === 'editing' && text?.includes(work.words!)) work.onlyIn = tab
     if (save === 'saved' && lock === 'editing')
       for (const work of this.owed) if (work.onlyIn === tab && work.desk === place && isAtRest) work.onlyIn = null
     if (save === 'saved' && isAtRest) this.#pending = this.#pending.filter((pending) => pending.tab !== tab)

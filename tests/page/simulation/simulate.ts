@@ -35,7 +35,7 @@ async function play(launch: Launch, seed: number, choose: (visit: Visit) => Iter
 export const simulate = (launch: Launch, seed: number, count: number): Promise<Outcome> =>
   play(launch, seed, function* (visit) {
     const random = seedStream(seed, 'steps')
-    for (let i = 0; i < count; i++) yield drawStep(visit.situation, random)
+    for (let i = 0; i < count; i++) yield drawStep(visit.situation, seed, random)
   })
 
 /** Takes those of the steps that are possible when their turn comes. */

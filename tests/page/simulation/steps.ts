@@ -1,4 +1,4 @@
-import { nextFloat, type RngState } from '../../../src/lib/random.ts'
+import { nextFloat, nextUint32, seedStream, type RngState } from '../../../src/lib/random.ts'
 import { DESKS, LEARNERS, type Browser, type Button, type Learner, type Place, type Screen } from './browser.ts'
 import type { Trouble } from './browser.ts'
 
@@ -36,7 +36,8 @@ const BUTTONS: Partial<Record<Button, number>> = {
   answer: 24,
   'sign out': 12,
   'sign out and erase': 24,
-  solve: 2,
+  solve: 4,
+  pause: 10,
   'hand in': 2,
 }
 
@@ -102,8 +103,12 @@ function listActions(situation: Situation): Weighted[] {
     .filter(([weight]) => weight > 0)
 }
 
-export function drawStep(situation: Situation, random: RngState): Step {
-  const actions = listActions(situation)
+/** Each seed favours some kinds of step and neglects others, which takes a visit deeper than even odds would. */
+const favourOf = (seed: number, action: Action): number =>
+  [0.2, 0.2, 1, 1, 4][nextUint32(seedStream(seed, kindOf(action))) % 5]!
+
+export function drawStep(situation: Situation, seed: number, random: RngState): Step {
+  const actions = listActions(situation).map(([weight, one]): Weighted => [weight * favourOf(seed, one), one])
   let left = nextFloat(random) * actions.reduce((sum, [weight]) => sum + weight, 0)
   const [, action] = actions.find(([weight]) => (left -= weight) < 0) ?? actions[0]!
   return nextFloat(random) < 0.3 ? { ...action, isHasty: true } : action

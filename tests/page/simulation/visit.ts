@@ -94,8 +94,9 @@ export class Visit {
     if (step.do === 'open a tab') return this.#openTab()
     const [ledger, front] = [this.#ledger, this.#front]
     const { tab, screen } = front
-    const isSignOut = step.do === 'press' && step.button === 'sign out'
-    if (isSignOut || ['visit', 'back', 'reload', 'close', 'sign in'].includes(step.do)) this.#leave()
+    // Signing out ends the work in all tabs.
+    if (step.do === 'press' && screen.place === 'account') for (const one of this.#tabs) this.#leave(one)
+    if (['visit', 'back', 'reload', 'close', 'sign in'].includes(step.do)) this.#leave(front)
     switch (step.do) {
       case 'visit':
         return tab.visit(step.place)
@@ -153,9 +154,8 @@ export class Visit {
     this.#tabs.unshift({ tab, screen: await tab.look(), sent: [], isRewound: false })
   }
 
-  #leave(): void {
-    const { tab, screen } = this.#front
-    Object.assign(this.#front, { sent: [], isRewound: false })
+  #leave(open: OpenTab): void {
+    const { tab, screen } = Object.assign(open, { sent: [], isRewound: false })
     if (screen.save === 'unsaved' || screen.lock === 'conflict') this.#ledger.forgiveUnsaved(tab)
   }
 

@@ -6,6 +6,7 @@ import { tryWebStorage, readJson, writeJson } from '../../stores/persist/storage
 import { openClassCourse } from '../../stores/school/class-course.ts'
 import { createSchoolClient, type SchoolClient } from '../../stores/school/client.ts'
 import { endEarlyText, isEarlyTextShown } from '../../ui/early/early-text.ts'
+import { closeUnasked } from '../ask-before-closing.ts'
 import { hasErasedHere, sealOnErasure } from './erase-storage.ts'
 import { shareSession } from './share-session.ts'
 import { clearTab, hasSharedSession, readSession, writeSession } from './stored-session.ts'
@@ -44,6 +45,7 @@ function followSignOut(school: SchoolClient, wasErased: () => boolean): void {
     const isOver = school.isShared ? !readSession()?.isShared : wasErased() && own !== null && readSession() === null
     if (isOver) {
       clearTab()
+      closeUnasked()
       restartAt('/school')
     } else if (wasErased()) location.reload()
   }

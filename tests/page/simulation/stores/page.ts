@@ -4,10 +4,8 @@
  */
 import { getFileText } from '../../../../src/contract/files.ts'
 import { composeApp } from '../../../../src/page/app/composition-root.ts'
-import { readLink } from '../../../../src/page/app/run-links.ts'
 import { openSchool } from '../../../../src/page/app/school/open.ts'
 import type { Authoring } from '../../../../src/page/authoring/stores/authoring.ts'
-import { openDraft } from '../../../../src/page/authoring/stores/open-draft.ts'
 import { canEdit, hasPassed, isLive, type AppStores, type LessonStores } from '../../../../src/page/stores/index.ts'
 import type { Session } from '../../../../src/page/stores/school/client.ts'
 import type { Seat } from '../../../../src/page/stores/sitting/open.ts'
@@ -100,7 +98,7 @@ export class Page {
   /** If the page can make no link, it says why. */
   share = (): Promise<string> =>
     this.#view!.stores!.share().then(
-      (path) => JSON.stringify(readLink(path.replace('/run/', ''))),
+      async (path) => JSON.stringify(await this.#app.readLink(path.replace('/run/', ''))),
       () => '',
     )
 
@@ -115,6 +113,7 @@ export class Page {
     if (place === 'project') return { stores: await app.openProject(await this.#findOrCreate(undefined)) }
     if (place === 'draft') {
       const authoring = (await app.authoring!()) as unknown as Authoring
+      const { openDraft } = await import('../../../../src/page/authoring/stores/open-draft.ts')
       const stores = await openDraft(await this.#findOrCreate('lesson'), authoring, () => {})
       stores.proof.getState().setPaused(true)
       return { stores }

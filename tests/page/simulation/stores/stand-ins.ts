@@ -1,7 +1,7 @@
 /** Inside the page's bundle, this takes the place of what the build generates, and of what needs Python or React. */
 import type { Lesson } from '../../../../src/contract/lesson.ts'
 import type { Location } from '../../../../src/contract/location.ts'
-import { createAuthoring, type Authoring } from '../../../../src/page/authoring/stores/authoring.ts'
+import type { Authoring } from '../../../../src/page/authoring/stores/authoring.ts'
 import type { Library } from '../../../../src/page/authoring/stores/library.ts'
 import type { AppStores, StorePorts } from '../../../../src/page/stores/index.ts'
 import type { Site } from './site.ts'
@@ -30,7 +30,8 @@ export async function locateInPage(): Promise<Location> {
   return { places: [{ target, bypassed: [], inSolution: target.name, lines }], checks: [], changed: {} }
 }
 
-export function authoringPages(app: AppStores, ports: StorePorts): Authoring {
+export async function authoringPages(app: AppStores, ports: StorePorts): Promise<Authoring> {
+  const { createAuthoring } = await import('../../../../src/page/authoring/stores/authoring.ts')
   const { around } = SITE
   const library: Library = {
     ...{ templates: around.templates, worlds: {}, builtIn: [], sources: [] },
