@@ -31,7 +31,7 @@ test('[PG22] a project’s link and download have its secret only on request', a
   await page.goto('./#/playground')
   await button(page, 'REST API').click()
   await editorReady(page)
-  await typeAtStart(page, `API_KEY = "${SECRET}"`)
+  await typeAtStart(page, `API_KEY = "${SECRET}"\n`)
   expect(await downloaded(page, 'Leave them out')).not.toContain(SECRET)
   await expect(button(page, 'Download')).toBeFocused()
   expect(await downloaded(page, 'Include them')).toContain(SECRET)
@@ -49,7 +49,7 @@ test('[PG22] a project’s link and download have its secret only on request', a
 
 test('[PG22] a run replays with a stand-in for its secret', async ({ page, context }) => {
   await openLesson(page)
-  await typeAtStart(page, `API_KEY = "${SECRET}"; print(API_KEY)`)
+  await typeAtStart(page, `API_KEY = "${SECRET}"; print(API_KEY)\n`)
   await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
   await servicesReady(page, 'orders', 'payments')
   await page.locator('article a[data-request="Show an order"]').first().click()
