@@ -18,8 +18,10 @@ export interface Front {
 /** `assets`: the folder of the page's scripts and styles. */
 export async function openFront(origin: string, assets: string): Promise<Front> {
   const names = new Set(fs.readdirSync(assets).filter((name) => /\.(js|css)$/.test(name)))
+  // A school adds the scripts of its course.
+  const isAsset = (name: string): boolean => names.has(name) || /-[\da-f]{12}\.js$/.test(name)
   const renamed = (name: string): string =>
-    names.has(name) && front.version > 0 ? name.replace(/\.\w+$/, `.version${front.version}$&`) : name
+    isAsset(name) && front.version > 0 ? name.replace(/\.\w+$/, `.version${front.version}$&`) : name
   const updated = (source: string): string =>
     source
       .replaceAll(/(?<=["'`/])[\w.-]+\.(js|css)\b/g, renamed)
@@ -28,8 +30,8 @@ export async function openFront(origin: string, assets: string): Promise<Front> 
   function forward(request: IncomingMessage, response: ServerResponse): void {
     const path = request.url!.replace(/\.version\d+(?=\.\w+$)/, '')
     const name = path.split('/').at(-1)!
-    if (names.has(name) && !request.url!.endsWith(renamed(name))) return void response.writeHead(404).end()
-    const isChanged = front.version > 0 && (names.has(name) || ['', 'index.html', 'service-worker.js'].includes(name))
+    if (isAsset(name) && !request.url!.endsWith(renamed(name))) return void response.writeHead(404).end()
+    const isChanged = front.version > 0 && (isAsset(name) || ['', 'index.html', 'service-worker.js'].includes(name))
     const headers = { ...request.headers }
     if (isChanged) for (const key of ['accept-encoding', 'if-none-match', 'if-modified-since']) delete headers[key]
     const onward = http.request(new URL(path, origin), { method: request.method, headers }, (answer) => {

@@ -74,6 +74,8 @@ export function installHooks(): void {
     window.fetch = (input, init) => {
       const address = input instanceof Request ? input.url : String(input)
       if (/sandbox\/(?!manifest\.json)/.test(address)) return sandbox.promise.then(() => realFetch(input, init))
+      // No step needs Pyright, whose files are large.
+      if (/editor\/(?!manifest\.json)/.test(address)) return new Promise(() => {})
       const response = realFetch(input, init)
       track(pendingWork, response)
       // A promise of its own, so that a rejection that the page ignores still counts as unhandled.
