@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { DAY } from '../../src/school/limits.ts'
 import { startGrading } from '../../src/school/submissions/grading.ts'
-import type { Files } from '../../src/contract/files.ts'
+import { getFileText, type Files } from '../../src/contract/files.ts'
 import type { LessonStanding, Submission } from '../../src/contract/school.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 
@@ -14,12 +14,17 @@ const test = useSchool([LESSON], {
 @pytest.mark.hint("Look again.")
 def test_secret(lab):
     """The secret title"""
-    assert False, "the secret message"
+    assert lab.get("http://orders:8001/extra").status == 404, "the secret message"
 `,
 })
 
 const lesson = () => test.school.course.lessons.get(LESSON)!.lesson
-const solved = (more = ''): Files => ({ ...lesson().start, ...lesson().solution, 'orders/notes.txt': more })
+/** It fails only the withheld check. */
+const solved = (more = ''): Files => ({
+  ...lesson().start,
+  'orders/main.py': `${getFileText(lesson().solution, 'orders/main.py')}\napp.get("/extra")(lambda: 1)\n`,
+  'orders/notes.txt': more,
+})
 const handIn = (who: Person, inClass: string, files: Files, id: string = randomUUID()) =>
   test.send(who, 'PUT', `/api/classes/${inClass}/submissions/${id}`, { lesson: LESSON, files })
 
@@ -36,6 +41,7 @@ async function gradeAll(): Promise<string[]> {
 
 it('[SC3] grades with the withheld checks, once, and lets no learner hold up another', async () => {
   const inClass = await test.addClass()
+  await test.releaseAtOnce(inClass, LESSON)
   const [eager, patient] = [await test.addPerson('learner', inClass), await test.addPerson('learner', inClass)]
   const id = randomUUID()
   const sent = [await handIn(eager, inClass, solved('\0'), id), await handIn(eager, inClass, solved('\0'), id)]

@@ -52,14 +52,14 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
     outdated: 1,
   })
   expect((await shown()).editable).toEqual([CLIENT])
-  expect((await dialog()).standing).toMatchObject({ points: 0, isOutdated: true })
+  expect((await dialog()).standing).toMatchObject({ points: null, doubt: 'edits', isOutdated: true })
 
   const regrades = `/regrades/${GHOSTS.id}`
   await as('PUT', regrades)
   const { id } = await as<Regrade>('GET', regrades)
   await gradeSubmission(test.school, { submission, regrade: id }, grader, ATTEMPT)
   expect(await as('POST', `${regrades}/application`, { id })).toMatchObject({
-    learners: [{ lessons: [{ before: { points: 0 }, after: { points: 6 } }] }],
+    learners: [{ lessons: [{ before: null, after: { points: 6 } }] }],
   })
   const regraded = await result()
   expect([regraded.points, regraded.uncounted]).toEqual([6, undefined])

@@ -131,6 +131,8 @@ export function computeStanding(
   const { points, pointsMax, checked, doubt, best, attempts, attemptsUsed } = computeLessonGrade(works, terms)
   const isCurrent = ({ checks, pointsMax: then, points: earned }: Summary): boolean =>
     checks === '' ? then === entry.pointsMax || earned === 0 : checks === entry.checks
+  // Work that is in doubt needs a regrade most of all, once the lesson has been corrected.
+  const decisive = best ? [best] : works.filter((work) => doubt && work.doubt === doubt && work.grade !== null)
   return {
     lesson,
     title,
@@ -153,7 +155,7 @@ export function computeStanding(
     earned: best?.grade.points ?? null,
     isLate: best?.late ?? false,
     daysLate: best?.daysLate ?? 0,
-    isOutdated: best !== undefined && !isRetired && !isCurrent(best.summary),
+    isOutdated: !isRetired && decisive.some((work) => !isCurrent(work.summary)),
     waiting: handIns.filter(({ summary }) => summary === null).length,
     isExcused: terms.isExcused,
     isOverridden: terms.override !== null,
