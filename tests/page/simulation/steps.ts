@@ -21,6 +21,8 @@ export interface Situation {
   others: (Place | null)[]
   isOffline: boolean
   isFull: boolean
+  /** The page has not come to rest since the last step. */
+  isBusy: boolean
 }
 
 type Weighted = [weight: number, action: Action]
@@ -93,10 +95,15 @@ function listTroubles({ isOffline, isFull }: Situation): Weighted[] {
 const subjectOf = (action: Action) =>
   action.do === 'visit' ? action.place : action.do === 'press' ? action.button : 'trouble' in action && action.trouble
 
+/** These do the most harm while the page is still at work, so they are likelier then. */
+const interrupts = (action: Action): boolean =>
+  ['close', 'reload', 'back', 'switch tabs'].includes(action.do) || action.do === 'suffer'
+
 function listActions(situation: Situation): Weighted[] {
   const scale = (action: Action): number => {
     const subject = subjectOf(action)
-    return subject ? (situation.browser.weights?.[subject] ?? 1) : 1
+    const urgency = situation.isBusy && interrupts(action) ? 4 : 1
+    return urgency * (subject ? (situation.browser.weights?.[subject] ?? 1) : 1)
   }
   return [...listMoves(situation), ...listWork(situation), ...listTroubles(situation)]
     .map(([weight, action]): Weighted => [weight * scale(action), action])

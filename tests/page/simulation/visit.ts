@@ -22,6 +22,7 @@ export class Visit {
   readonly #tabs: OpenTab[] = []
   #isOffline = false
   #isFull = false
+  #isBusy = false
   /** Who has asked to erase their work. The page then either does that, or asks first. */
   #erasing: { person: Person; isWarned: boolean } | null = null
 
@@ -31,7 +32,7 @@ export class Visit {
 
   get situation(): Situation {
     const [{ screen }, ...others] = this.#tabs as [OpenTab, ...OpenTab[]]
-    const troubles = { isOffline: this.#isOffline, isFull: this.#isFull }
+    const troubles = { isOffline: this.#isOffline, isFull: this.#isFull, isBusy: this.#isBusy }
     return { browser: this.#browser, screen, others: others.map((one) => one.screen.place), ...troubles }
   }
 
@@ -42,6 +43,7 @@ export class Visit {
     await this.#act(step).catch((error: unknown) => {
       if (!(error instanceof Missed)) throw error
     })
+    this.#isBusy = isHasty === true
     if (!isHasty) await this.#browser.rest()
     const [browser, ledger, front] = [this.#browser, this.#ledger, this.#front]
     const screen = (front.screen = await front.tab.look())
