@@ -34,7 +34,7 @@ const groups = (
       'course',
       /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
     ],
-    ['lesson', /page[\\/]ui[\\/]pages[\\/]LessonPage\.tsx$/],
+    ['lesson', /page[\\/](ui[\\/]pages[\\/]LessonPage\.tsx|stores[\\/]open-lesson\.ts)$/],
     ['first-page', /page[\\/]ui[\\/]pages[\\/]CourseIndex\.tsx$/],
     ['course-list', /page[\\/]ui[\\/]pages[\\/]CourseList\.tsx$/],
     ['monaco', /monaco-editor[\\/]esm[\\/]vs[\\/]editor[\\/]editor\.api\.js$/],

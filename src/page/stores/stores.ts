@@ -3,31 +3,17 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PuzzleOffer } from '../../contract/review.ts'
 import { isForClass, type Audience } from '../../contract/lesson.ts'
-import type {
-  Folder,
-  Glossary,
-  Lesson,
-  LessonCard,
-  LessonSearchText,
-  ProseSection,
-  RunLink,
-  Verdict,
-} from './contract.ts'
+import type { Folder, Glossary, Lesson, LessonCard, LessonSearchText, ProseSection, RunLink } from './contract.ts'
 import type { Certificates } from './certificate/open.ts'
 import type { ReminderStore } from './backup/reminder.ts'
 import type { RestoreResult } from './backup/types.ts'
 import type { Defences } from './defence/defences.ts'
 import type { LessonStores } from './lesson-stores.ts'
-import { autosaveWorkspace, loadDraft } from './persist/autosave.ts'
-import { keepDesign } from './persist/keep-design.ts'
 import type { Draft } from './persist/types.ts'
-import { openOwnRun } from './own-run.ts'
-import type { ProjectFiles } from './files.ts'
 import type { PlatformStore } from './learning-platform.ts'
 import type { Projects } from './playground/types.ts'
 import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
-import { capturePassedWork, isCopyOfSolution, isTryingSolution } from './completed-work.ts'
 import type { DailyReview } from './review/daily-review.ts'
 import type { Puzzles } from './review/puzzles.ts'
 import type { SchoolClient } from './school/client.ts'
@@ -38,11 +24,7 @@ import type { Incident } from './sitting/incident-history.ts'
 import type { FinishedSitting } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
 import { noteStudyDays, readStudyDays } from './study-days.ts'
-import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUnfinished, type UnfinishedStore } from './unfinished/unfinished.ts'
-import { keepReplaced } from './versions/keep-replaced.ts'
-import type { VersionsStore } from './versions/versions.ts'
-import { getInitialContent, createWorkspace, computeLoss } from './workspace.ts'
 
 /** The stores that exist as long as the page. */
 export interface AppStores {
@@ -134,7 +116,8 @@ export interface Course {
   loadTexts?(): Promise<LessonSearchText[]>
 }
 
-/** Code that most visits do not need is loaded when first used. */
+/** Code that the first page does not need is loaded when first used. */
+const own = () => import('./open-lesson.ts')
 const shared = () => import('./open-shared-link.ts')
 const transfer = () => import('./progress-transfer.ts')
 
@@ -202,7 +185,9 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     openLesson: (lesson, link) =>
       whenClosed(() =>
         link === undefined
-          ? openLesson(lesson, course, settings, progress, ports).then((stores) => withReplaced(stores, replaced))
+          ? own().then(async ({ openLesson, withReplaced }) =>
+              withReplaced(await openLesson(lesson, course, settings, progress, ports), replaced),
+            )
           : shared().then(({ openShared }) =>
               openShared(lesson, link, settings, ports, { onReplaced: (own) => replaced.set(lesson.id, own) }),
             ),
@@ -253,114 +238,4 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
       ),
   }
   return app
-}
-
-/** Lets the learner undo the replacement in the lesson, like any other loss. */
-function withReplaced(stores: LessonStores, replaced: Map<string, Draft>): LessonStores {
-  const { lesson, workspace } = stores
-  const former = replaced.get(lesson.id)
-  replaced.delete(lesson.id)
-  if (former === undefined) return stores
-  const content = getInitialContent(lesson, former)
-  workspace.setState({ lost: [computeLoss('replacing', content, workspace.getState().files)] })
-  keepReplaced(stores, content.files)
-  return stores
-}
-
-/** A milestone of a project begins with the files of an earlier one. */
-async function carriedOver(lesson: Lesson, draft: Draft | null, course: Course, { drafts, journal }: StorePorts) {
-  if (!lesson.milestone?.earlier.length) return { opened: draft }
-  const { findStartingPoints, draftToOpen } = await import('./milestones.ts')
-  const loadLesson = async (id: string) => (course.cards.some((card) => card.id === id) ? course.loadLesson(id) : null)
-  const beginnings = await findStartingPoints(lesson, lesson.milestone, { drafts, journal, loadLesson })
-  return { beginnings, opened: draftToOpen(lesson, draft, beginnings) }
-}
-
-/** [U83] Whether a learner can begin the course here: only optional lessons come before it. */
-function isFirstLesson(cards: Course['cards'], id: string): boolean {
-  const at = cards.findIndex((card) => card.id === id)
-  return at >= 0 && cards.slice(0, at).every(({ isOptional }) => isOptional)
-}
-
-async function openLesson(
-  lesson: Lesson,
-  course: Course,
-  settings: SettingsStore,
-  progress: ProgressStore,
-  ports: StorePorts,
-): Promise<LessonStores> {
-  const { draft, stored, problem } = await loadDraft(lesson.id, ports)
-  const { beginnings, opened } = await carriedOver(lesson, keepDesign(lesson, draft), course, ports)
-  const workspace = createWorkspace(lesson, opened)
-  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
-  const autosave = autosaveWorkspace(
-    lesson,
-    workspace,
-    { stored, restored: draft !== stored, tab: ports.newId() },
-    ports,
-  )
-  const files = () => workspace.getState().files
-  const onVerdict = (verdict: Verdict, checked: ProjectFiles) => {
-    if (isCopyOfSolution(lesson, checked)) void progress.getState().noteSolutionUsed(lesson.id)
-    const capture = () => capturePassedWork(lesson, checked, verdict, ports)
-    const isTrying = isTryingSolution(lesson, checked, progress.getState().byLesson[lesson.id])
-    void progress.getState().record(lesson.id, verdict, isTrying ? undefined : capture)
-    const { school } = ports
-    if (school)
-      import('./school/report-check-run.ts')
-        .then(({ reportCheckRun }) => reportCheckRun(school, { lesson, verdict, files: checked }, ports))
-        .catch(() => {
-          /* Nothing depends on a report, and the next run replaces it. */
-        })
-  }
-  let kept: VersionsStore | undefined
-  const versions = async () => {
-    const { createVersions } = await import('./versions/versions.ts')
-    return (kept ??= createVersions(lesson.id, workspace, progress, ports))
-  }
-  const onChecked = (checked: ProjectFiles, verdict: Verdict | null) =>
-    void versions().then(
-      (store) => store.getState().keep(checked, verdict),
-      () => {
-        /* The page itself reports code that it cannot load. */
-      },
-    )
-  const doneSteps = () => progress.getState().byLesson[lesson.id]?.steps ?? []
-  const own = openOwnRun(
-    workspace,
-    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked, locatesIn: 'lesson' },
-    settings,
-    ports,
-  )
-  const run = own.run.store
-  const { controls, lastLesson, setControls, setLastLesson } = settings.getState()
-  if (controls === null) setControls(lastLesson === '' && isFirstLesson(course.cards, lesson.id) ? 'gradual' : 'usual')
-  setLastLesson(lesson.id)
-
-  return {
-    lesson,
-    workspace,
-    autosave,
-    run,
-    checks: own.checks.store,
-    ui: own.ui,
-    shared: null,
-    folder: null,
-    ...(beginnings ? { beginnings } : {}),
-    tryOut: own.tryOut,
-    versions,
-    ...(own.experiments ? { experiments: own.experiments } : {}),
-    terminal: lazyTerminal(run, workspace, settings, ports, lesson),
-    project: () => ports.projectOf(lesson, { ...files() }),
-    async share() {
-      const [state, view] = [run.getState(), own.ui.getState()]
-      // The log keeps growing while the code loads.
-      const recorded = { ...state, events: [...state.events] }
-      return (await import('./share-link.ts')).buildSharePath(lesson, recorded, view, ports)
-    },
-    async dispose() {
-      own.dispose()
-      await autosave.dispose()
-    },
-  }
 }
