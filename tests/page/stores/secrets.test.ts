@@ -213,3 +213,16 @@ describe('[PG23] a link to an earlier moment', () => {
     expect(linkIn(await stores.share()).commands).toHaveLength(1)
   })
 })
+
+it('[PG22] a link to a lesson names the learner’s secret, and has it only on request', async () => {
+  const { ports, runtime } = fakeBrowser().tab()
+  const stores = await createStores({ cards: [], loadLesson: async () => KEYED }, ports).openLesson(KEYED)
+  stores.workspace.getState().edit('.env', `API_KEY=made-up-1234\nMINE=${S}\n`)
+  await stores.run.getState().start()
+  runtime.last().emit(printed(1, 'up'))
+  const secrets: Secret[] = []
+  const link = linkIn(await stores.share({ onSecrets: (found) => secrets.push(...found) }))
+  expect(link.edits).toEqual({ '.env': 'API_KEY=made-up-1234\nMINE=removed1xxxx\n' })
+  expect(secrets).toEqual([{ name: 'MINE', place: '.env' }])
+  expect(linkIn(await stores.share({ withSecrets: true })).edits['.env']).toContain(S)
+})

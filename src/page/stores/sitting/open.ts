@@ -225,7 +225,7 @@ export async function openSitting(
     folder: null,
     terminal: lazyTerminal(run, workspace, settings, ports, null),
     project: () => ports.projectOf(lesson, { ...workspace.getState().files }),
-    share: () => buildSharePath(lesson, run.getState(), ui.getState(), ports),
+    share: (options) => buildSharePath(lesson, run.getState(), ui.getState(), ports, options),
     async dispose() {
       isClosed = true
       disconnect?.()
