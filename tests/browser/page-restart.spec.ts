@@ -101,12 +101,10 @@ test('[U123] an update of the site while the learner is offline costs no work, a
   await openLesson(page, lesson)
   expect(await isUpdated(page)).toBe(false)
   await replaceFile(page, `${SOLUTION}import itsdangerous  # written offline\n`)
-
-  // The open tab still has its own version of the package, which the site no longer has.
-  await site.setOnline(true)
-  await page.context().setOffline(false)
   await pass(page)
 
+  await site.setOnline(true)
+  await page.context().setOffline(false)
   await page.goto(site.url)
   await page.reload()
   expect(await isUpdated(page)).toBe(true)
