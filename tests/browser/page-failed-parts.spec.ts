@@ -61,3 +61,14 @@ test('[U106] a page that does not load can be left, and tried again', async ({ p
   await button(page, 'Try again without reloading').click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Playground')
 })
+
+test('[U106] an editor that has loaded needs no further file to compare two versions', async ({ page, context }) => {
+  const errors: Error[] = []
+  page.on('pageerror', (error) => errors.push(error))
+  await context.route(/\/assets\/editor\.worker-/, (route) => route.abort())
+  await openLesson(page, LESSON)
+  await button(page, 'Solution').click()
+  await button(page, 'Show the solution').click()
+  await expect(page.getByRole('dialog').locator('.line-insert').first()).toBeVisible()
+  expect(errors).toEqual([])
+})

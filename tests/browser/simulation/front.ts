@@ -34,7 +34,8 @@ export async function openFront(origin: string, assets: string): Promise<Front> 
     const isChanged = front.version > 0 && (isAsset(name) || ['', 'index.html', 'service-worker.js'].includes(name))
     const headers = { ...request.headers }
     if (isChanged) for (const key of ['accept-encoding', 'if-none-match', 'if-modified-since']) delete headers[key]
-    const onward = http.request(new URL(path, origin), { method: request.method, headers }, (answer) => {
+    // Without an agent, no request meets a connection that the server is just closing.
+    const onward = http.request(new URL(path, origin), { method: request.method, headers, agent: false }, (answer) => {
       if (isChanged) for (const key of ['content-length', 'etag', 'last-modified']) delete answer.headers[key]
       response.writeHead(answer.statusCode!, answer.headers)
       if (isChanged) void text(answer).then((source) => response.end(updated(source)))

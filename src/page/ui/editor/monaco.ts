@@ -36,7 +36,8 @@ import 'monaco-editor/languages/definitions/markdown/register.js'
 import 'monaco-editor/languages/definitions/python/register.js'
 import 'monaco-editor/languages/definitions/yaml/register.js'
 import * as monaco from 'monaco-editor/editor/editor.api.js'
-import EditorWorker from 'monaco-editor/editor/editor.worker?worker'
+// [U106] Monaco starts its worker at any time, and would wait for ever if the site no longer had the file.
+import EditorWorker from 'monaco-editor/editor/editor.worker?worker&inline'
 import { registerJson, registerToml } from './languages.ts'
 import { defineThemes } from './themes.ts'
 

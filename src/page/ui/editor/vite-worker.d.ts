@@ -1,4 +1,4 @@
-declare module 'monaco-editor/editor/editor.worker?worker' {
+declare module 'monaco-editor/editor/editor.worker?worker&inline' {
   const EditorWorker: new () => Worker
   export default EditorWorker
 }
