@@ -103,3 +103,16 @@ test('[U17] the header shows a part’s name in full or not at all', async ({ pa
   await page.setViewportSize({ width: 1600, height: 720 })
   await expect(part).toBeVisible()
 })
+
+test('[U108] the focus returns with a page that was hidden while the next one loaded', async ({ page }) => {
+  await page.goto('./#/write')
+  const start = page.getByRole('button', { name: 'Start with a small example' })
+  await page.getByText('None yet').waitFor()
+  await page.route(/\/assets\/DraftLoader-/, () => {})
+  await start.click()
+  await expect(start).toBeHidden()
+  await page.waitForFunction(() => document.activeElement === document.body)
+  for (let frame = 0; frame < 3; frame++) await page.evaluate(() => new Promise(requestAnimationFrame))
+  await page.goBack()
+  await expect(start).toBeFocused()
+})

@@ -56,6 +56,8 @@ const refocus = (visits: readonly Visit[]): boolean =>
 export function keepFocus(): void {
   let visits: Visit[] = []
   let frame = 0
+  /** Nothing could take the focus. Its last element may come back, if the user leaves a page that is still loading. */
+  let isWaiting = false
   const observer = new MutationObserver(lookSoon)
 
   function lookSoon(): void {
@@ -67,14 +69,16 @@ export function keepFocus(): void {
     const [last] = visits
     if (!last || !document.hasFocus() || isUsable(document.activeElement)) return
     // A click on plain text has taken the focus away.
-    if (isUsable(last.element)) return observer.disconnect()
+    if (!isWaiting && isUsable(last.element)) return observer.disconnect()
     // The next page may still be loading.
-    if (!refocus(visits)) observer.observe(document.body, { childList: true, subtree: true })
+    isWaiting = !refocus(visits)
+    if (isWaiting) observer.observe(document.body, { childList: true, subtree: true })
   }
 
   addEventListener('focusin', ({ target }) => {
     if (!(target instanceof HTMLElement)) return
     const visit = visitOf(target)
+    isWaiting = false
     if (target !== parked) parked = null
     // Dialogs and menus are outside the page. Of each, only the last visit counts.
     const others = isInPage(visit) ? [] : visits.filter(({ ancestors }) => ancestors.at(-3) !== visit.ancestors.at(-3))
