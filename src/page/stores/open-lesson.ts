@@ -116,11 +116,11 @@ export async function openLesson(
     ...(own.experiments ? { experiments: own.experiments } : {}),
     terminal: lazyTerminal(run, workspace, settings, ports, lesson),
     project: () => ports.projectOf(lesson, { ...files() }),
-    async share() {
+    async share(options) {
       const [state, view] = [run.getState(), own.ui.getState()]
       // The log keeps growing while the code loads.
       const recorded = { ...state, events: [...state.events] }
-      return (await import('./share-link.ts')).buildSharePath(lesson, recorded, view, ports)
+      return (await import('./share-link.ts')).buildSharePath(lesson, recorded, view, ports, options)
     },
     async dispose() {
       own.dispose()
