@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import react from '@vitejs/plugin-react'
 import { withFilter } from 'vite'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
@@ -45,11 +46,11 @@ const groups = (
     ],
     [
       'panel-parts',
-      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
+      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|lib[\\/]random|http[\\/]headers)\.ts)$/,
     ],
     [
       'icons',
-      /lucide-react.*[\\/](circle-dashed|database|download|link-2|plus|radio|redo-dot|rotate-ccw-clock|send|skip-forward|square-function)\.m?js$/,
+      /lucide-react.*[\\/](circle-dashed|database|download|link-horizontal|plus|radio|redo-dot|rotate-ccw-clock|send|skip-forward|square-function)\.m?js$/,
     ],
   ] as const
 ).map(([name, test], i, all) => ({ name, test, priority: all.length - i }))
@@ -64,6 +65,13 @@ function testProjects(): TestProjectConfiguration[] {
 
 /** Without it, the bundler would call a plugin for each of the page's thousands of modules. */
 const ONLY_VIRTUAL = { resolveId: { id: /^virtual:/ }, load: { id: /virtual:/ } }
+
+/** The first load names some 300 files, and hashes do not compress. Only files of the same name have to differ in them. */
+const HASHED = 'assets/[name]-[hash:7]'
+
+/** By default, a class's name also has its line number, which would cost the first load another 600 bytes. */
+const generateScopedName = (name: string, _file: string, css: string): string =>
+  `_${name}_${hash('sha256', css.replaceAll('\r', ''), 'base64url').slice(0, 5)}`
 
 const libraries = new BundledLibraries()
 
@@ -89,6 +97,7 @@ export default defineConfig(({ mode }) => ({
   base: './',
   // Fetched by the set-up, without the packages that it is made of.
   resolve: { alias: { 'redoc/bundles': REDOC, 'faultline/world': `${ROOT}/src/course/lesson/world-kit.ts` } },
+  css: { modules: { generateScopedName } },
   worker: { format: 'es', plugins: () => [libraries.plugin()] },
   build: {
     target: 'es2023',
@@ -99,7 +108,7 @@ export default defineConfig(({ mode }) => ({
     reportCompressedSize: false,
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.
     rolldownOptions: {
-      output: { codeSplitting: { groups } },
+      output: { codeSplitting: { groups }, chunkFileNames: `${HASHED}.js`, assetFileNames: `${HASHED}[extname]` },
       // The first build downloads the lessons' packages, for which it would print a page of timings.
       checks: { bundlerTimings: false },
       treeshake: {

@@ -24,7 +24,6 @@ import type { Incident } from './sitting/incident-history.ts'
 import type { FinishedSitting } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
 import { noteStudyDays, readStudyDays } from './study-days.ts'
-import { createUnfinished, type UnfinishedStore } from './unfinished/unfinished.ts'
 
 /** The stores that exist as long as the page. */
 export interface AppStores {
@@ -55,7 +54,8 @@ export interface AppStores {
   authoring?: () => Promise<{ default: ComponentType }>
   settings: SettingsStore
   progress: ProgressStore
-  unfinished: UnfinishedStore
+  /** Returns the page's one store that `create` makes. Its code can so load with the screens that use it. */
+  storeOf<Store>(create: (app: AppStores, ports: StorePorts) => Store): Store
   answers: AnswerStorage | null
   /** Whether answers, puzzles or days of study wait for room in the browser. The composition root adds it. */
   lacksRoom?: StoreApi<boolean>
@@ -142,6 +142,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
   }
 
   const backedUp = { cards: course.cards, progress, settings, projects }
+  const late = new Map<unknown, unknown>()
   let reminder: Promise<ReminderStore> | undefined
 
   const { host, joinHost } = ports
@@ -162,7 +163,10 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     school: ports.school ?? null,
     settings,
     progress,
-    unfinished: createUnfinished(() => app, ports),
+    storeOf<Store>(create: (app: AppStores, ports: StorePorts) => Store) {
+      if (!late.has(create)) late.set(create, create(app, ports))
+      return late.get(create) as Store
+    },
     answers: ports.answers ?? null,
     async saveProgress(warn = () => {}) {
       await closing

@@ -1,4 +1,4 @@
-import { Fragment, Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react'
+import { Fragment, Suspense, useEffect, type ComponentType, type ReactNode } from 'react'
 import { Route, Router, Switch, useLocation } from 'wouter'
 import { useHashLocation } from 'wouter/use-hash-location'
 import { AppStoresProvider, useAppStores, useSettings, type AppStores } from '../stores/index.ts'
@@ -6,7 +6,6 @@ import { Guard } from './design/Guard.tsx'
 import { Broken } from './pages/Broken.tsx'
 import { LazyCourseIndex } from './pages/LazyCourseIndex.tsx'
 import { LessonLoader } from './pages/LessonLoader.tsx'
-import { LessonSkeleton } from './pages/LessonSkeleton.tsx'
 import { NotFound } from './pages/NotFound.tsx'
 import { TopBars } from './TopBars.tsx'
 import { useTheme } from './common/theme.ts'
@@ -14,26 +13,9 @@ import { renewableLazy } from './design/renewable-lazy.tsx'
 
 /** Neither the first page nor a lesson needs these. */
 const around = () => import('./pages/around.ts')
-const FolderLoader = renewableLazy(async () => ({ default: (await around()).FolderLoader }))
-const GlossaryPage = renewableLazy(async () => ({ default: (await around()).GlossaryPage }))
-const HostLoader = renewableLazy(async () => ({ default: (await around()).HostLoader }))
 const HostQuestion = renewableLazy(async () => ({ default: (await around()).HostQuestion }))
 const LinkLoader = renewableLazy(async () => ({ default: (await around()).LinkLoader }))
-const PartPage = renewableLazy(async () => ({ default: (await around()).PartPage }))
-const PartReview = renewableLazy(async () => ({ default: (await around()).PartReview }))
-const ProgressPage = renewableLazy(async () => ({ default: (await around()).ProgressPage }))
-const RecordPage = renewableLazy(async () => ({ default: (await around()).RecordPage }))
-const DefencePage = renewableLazy(() => import('./defence/DefencePage.tsx'))
-const ManualPage = renewableLazy(() => import('./manual/ManualPage.tsx'))
-const OfflinePage = renewableLazy(() => import('./offline/OfflinePage.tsx'))
-const PuzzlePages = renewableLazy(() => import('./puzzles/PuzzlePages.tsx'))
-const ReviewPage = renewableLazy(() => import('./daily/ReviewPage.tsx'))
-const SchoolPages = renewableLazy(() => import('./school/SchoolPages.tsx'))
-const SelfTestPage = renewableLazy(() => import('./self-test/SelfTestPage.tsx'))
-const CertificatePage = renewableLazy(() => import('./certificate/CertificatePage.tsx'))
-const VerifyPage = renewableLazy(() => import('./certificate/VerifyPage.tsx'))
-const PlaygroundHome = renewableLazy(() => import('./playground/PlaygroundHome.tsx'))
-const GitHubLink = renewableLazy(() => import('./playground/import/GitHubLink.tsx'))
+const OtherPages = renewableLazy(() => import('./OtherPages.tsx'))
 const ProjectLoader = renewableLazy(() => import('./playground/ProjectLoader.tsx'))
 const SittingLoader = renewableLazy(async () => ({
   default: (await import('./sitting/SittingLoader.tsx')).SittingLoader,
@@ -92,8 +74,6 @@ function Pages({ Around }: { Around: Around }) {
 }
 
 function Routes() {
-  const { authoring } = useAppStores()
-  const [Authoring] = useState(() => renewableLazy(authoring!))
   return (
     <Switch>
       <Route path="/">
@@ -110,33 +90,6 @@ function Routes() {
         {(params) => (
           <Suspense>
             <LinkLoader key={params['*']} text={params['*']} isEmbedded />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/host">
-        <Suspense>
-          <HostLoader />
-        </Suspense>
-      </Route>
-      <Route path="/folder">
-        <Suspense>
-          <FolderLoader key="last" />
-        </Suspense>
-      </Route>
-      <Route path="/folder/choose">
-        <Suspense>
-          <FolderLoader key="choose" choose />
-        </Suspense>
-      </Route>
-      <Route path="/playground">
-        <Suspense>
-          <PlaygroundHome />
-        </Suspense>
-      </Route>
-      <Route path="/playground/github/*">
-        {(params) => (
-          <Suspense>
-            <GitHubLink key={params['*']} path={params['*']} />
           </Suspense>
         )}
       </Route>
@@ -166,102 +119,10 @@ function Routes() {
           <SittingLoader key="today" />
         </Suspense>
       </Route>
-      <Route path="/part/:part">
-        {({ part }) => (
-          <Suspense>
-            <PartPage part={part} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/part/:part/review">
-        {({ part }) => (
-          <Suspense>
-            <PartReview key={part} part={part} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/review">
-        <Suspense>
-          <ReviewPage />
-        </Suspense>
-      </Route>
-      <Route path="/defend/*">
-        {(params) => (
-          <Suspense>
-            <DefencePage id={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/puzzles/:id?/:moves?">
-        {(params) => (
-          <Suspense>
-            <PuzzlePages {...params} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/progress">
-        <Suspense>
-          <ProgressPage />
-        </Suspense>
-      </Route>
-      <Route path="/record/:part">
-        {({ part }) => (
-          <Suspense>
-            <RecordPage part={part} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/certificate/*?">
-        {(params) => (
-          <Suspense>
-            <CertificatePage chosen={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/verify/*?">
-        {(params) => (
-          <Suspense>
-            <VerifyPage key={params['*']} given={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/glossary/*?">
-        <Suspense>
-          <GlossaryPage />
-        </Suspense>
-      </Route>
-      <Route path="/school/*?">
-        <Suspense>
-          <SchoolPages />
-        </Suspense>
-      </Route>
-      <Route path={/^\/(write|shared)(\/|$)/}>
-        <Suspense fallback={<LessonSkeleton title="Lesson" />}>
-          <Authoring />
-        </Suspense>
-      </Route>
-      <Route path="/offline">
-        <Suspense>
-          <OfflinePage />
-        </Suspense>
-      </Route>
-      <Route path="/self-test">
-        <Suspense>
-          <SelfTestPage />
-        </Suspense>
-      </Route>
-      <Route path="/accessibility">
-        <Suspense>
-          <ManualPage />
-        </Suspense>
-      </Route>
-      <Route path="/manual/*?">
-        <Suspense>
-          <ManualPage />
-        </Suspense>
-      </Route>
       <Route>
-        <NotFound />
+        <Suspense>
+          <OtherPages />
+        </Suspense>
       </Route>
     </Switch>
   )

@@ -3,7 +3,7 @@ import { continueTraceback, opensTraceback, type Traceback } from '../../contrac
 import { reducer, type View } from './reducer.ts'
 
 /** An exception that a process has printed. */
-export interface Exception {
+interface Exception {
   process: string
   /** The event with the end of its traceback. */
   seq: number

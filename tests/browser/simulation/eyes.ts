@@ -3,7 +3,7 @@ import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
 import type { Button, Person, Place, Screen } from '../../page/simulation/browser.ts'
 
 /** Reads a page from within, which takes one message instead of dozens. */
-export interface Eyes {
+interface Eyes {
   read(): Screen
   /** Returns the control if a person can press it now. */
   find(button: Button): HTMLElement | undefined

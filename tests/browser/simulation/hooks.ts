@@ -1,5 +1,5 @@
 /** What the driver changes in a page, for the mishaps that Playwright cannot cause. */
-export interface Hooks {
+interface Hooks {
   /** How many days the computer's clock is ahead. */
   days: number
   /** Whether the sandbox's files may load. Most steps do not need them, and starting Python takes seconds. */

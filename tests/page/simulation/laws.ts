@@ -13,7 +13,7 @@ import {
 import type { Ledger, Sitting } from './ledger.ts'
 
 /** All that is known after a step. */
-export interface Evidence {
+interface Evidence {
   browser: Browser
   ledger: Ledger
   screen: Screen

@@ -8,6 +8,7 @@ import { takeTurns } from '../../../src/page/stores/defence/turns.ts'
 import { createStores, type LessonProgress } from '../../../src/page/stores/index.ts'
 import { createDailyReview } from '../../../src/page/stores/review/daily-review.ts'
 import { findDueDefence } from '../../../src/page/ui/course/due-defence.ts'
+import { unfinishedOf } from '../../../src/page/stores/unfinished/unfinished.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
 const FILE = 'orders/main.py'
@@ -315,8 +316,8 @@ describe('[DF17] the daily review', () => {
 it('[U114] a defence is unfinished from its first challenge until its score is shown', async () => {
   const { app, start } = await world(2).tab(passOf('mine'))
   const listed = async () => {
-    await app.unfinished.getState().refresh()
-    return app.unfinished.getState().defences
+    await unfinishedOf(app).getState().refresh()
+    return unfinishedOf(app).getState().defences
   }
   expect(await listed()).toEqual([])
   const state = await start()

@@ -3,11 +3,13 @@ import { SECOND } from '../../../src/lib/time.ts'
 import { createStores, type AppStores } from '../../../src/page/stores/index.ts'
 import { createDailyReview } from '../../../src/page/stores/review/daily-review.ts'
 import { nextLesson } from '../../../src/page/ui/course/next-lesson.ts'
+import { unfinishedOf } from '../../../src/page/stores/unfinished/unfinished.ts'
 import { GROWN_QUIZ, quiz } from '../../course/sitting/quiz.ts'
 import { begun, candidate, lesson as exam } from './candidate.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
 
-async function look({ unfinished }: AppStores) {
+async function look(app: AppStores) {
+  const unfinished = unfinishedOf(app)
   await unfinished.getState().refresh()
   return unfinished.getState()
 }
@@ -57,11 +59,11 @@ describe('[U114] a sitting', () => {
     first.kill()
     away(70)
     const { app, timers } = visit()
-    const stop = app.unfinished.getState().watch()
-    await vi.waitFor(() => expect(app.unfinished.getState().sittings).toMatchObject([{ left: 590 * SECOND }]))
+    const stop = unfinishedOf(app).getState().watch()
+    await vi.waitFor(() => expect(unfinishedOf(app).getState().sittings).toMatchObject([{ left: 590 * SECOND }]))
     away(10)
     timers.pass(1000)
-    await vi.waitFor(() => expect(app.unfinished.getState().sittings).toMatchObject([{ left: 580 * SECOND }]))
+    await vi.waitFor(() => expect(unfinishedOf(app).getState().sittings).toMatchObject([{ left: 580 * SECOND }]))
     stop()
     expect((await tab()).arrive()).toBe(20)
   })
@@ -96,13 +98,15 @@ it('[U114] a page that stays open gets the new day and its review at midnight', 
   const item = { lessonId: lesson.id, kind: 'question', name: 'q' } as const
   await app.progress.getState().load()
   await daily.record(item, 'missed')
-  app.unfinished.getState().watch(async () => true)
+  unfinishedOf(app)
+    .getState()
+    .watch(async () => true)
   await vi.waitFor(() =>
-    expect(app.unfinished.getState()).toMatchObject({ today: '2027-01-04', review: { today: [] } }),
+    expect(unfinishedOf(app).getState()).toMatchObject({ today: '2027-01-04', review: { today: [] } }),
   )
   wall += 1000
   timers.pass(1000)
   await vi.waitFor(() =>
-    expect(app.unfinished.getState()).toMatchObject({ today: '2027-01-05', review: { today: [item] } }),
+    expect(unfinishedOf(app).getState()).toMatchObject({ today: '2027-01-05', review: { today: [item] } }),
   )
 })

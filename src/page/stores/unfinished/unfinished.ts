@@ -1,10 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { StorePorts } from '../ports.ts'
-import type { DailyReview, IsAsked } from '../review/daily-review.ts'
+import type { IsAsked } from '../review/daily-review.ts'
 import type { Plan } from '../review/schedule.ts'
-import type { SettingsStore } from '../settings.ts'
+import type { AppStores } from '../stores.ts'
 import { readStudyDays, toLocalDay } from '../study-days.ts'
-import type { Course, UnfinishedSitting } from './find.ts'
+import type { UnfinishedSitting } from './find.ts'
 
 export interface UnfinishedState {
   /** False until it is known whether any lesson is unfinished. */
@@ -27,25 +27,22 @@ export interface UnfinishedState {
   watch(this: void, isAsked?: IsAsked): () => void
 }
 
-export type UnfinishedStore = StoreApi<UnfinishedState>
-
-interface App extends Course {
-  settings: SettingsStore
-  dailyReview?: () => Promise<DailyReview>
-}
+type UnfinishedStore = StoreApi<UnfinishedState>
 
 const [SECOND, MINUTE] = [1000, 60_000]
 const NO_REVIEW: Plan = { today: [], more: [], postponed: 0, done: 0, next: null }
 
 /** [U114] Whatever the learner has left unfinished, or is due to do. */
-export function createUnfinished(app: () => App, ports: StorePorts): UnfinishedStore {
+export const unfinishedOf = (app: AppStores): UnfinishedStore => app.storeOf(createUnfinished)
+
+function createUnfinished(app: AppStores, ports: StorePorts): UnfinishedStore {
   let readSittings = (): UnfinishedSitting[] => []
   let rounds = 0
-  const hasResults = (): boolean => Object.keys(app().progress.getState().byLesson).length > 0
+  const hasResults = (): boolean => Object.keys(app.progress.getState().byLesson).length > 0
 
   /** [U18] A first visit downloads none of the code that looks for work. Beginning a sitting notes a day of study. */
   async function hasBeenHere(): Promise<boolean> {
-    if (hasResults() || app().settings.getState().lastLesson !== '' || readStudyDays(ports.sittings).length > 0)
+    if (hasResults() || app.settings.getState().lastLesson !== '' || readStudyDays(ports.sittings).length > 0)
       return true
     return ((await ports.drafts.ids?.()) ?? []).length > 0
   }
@@ -53,14 +50,14 @@ export function createUnfinished(app: () => App, ports: StorePorts): UnfinishedS
   async function findWork(show: (found: Partial<UnfinishedState>) => boolean): Promise<void> {
     if (!(await hasBeenHere())) return
     const { findDefences, findEditedLessons, findSittings } = await import('./find.ts')
-    show({ lessons: await findEditedLessons(app(), ports), defences: findDefences(app(), ports), isLoaded: true })
-    const read = await findSittings(app(), ports)
+    show({ lessons: await findEditedLessons(app, ports), defences: findDefences(app, ports), isLoaded: true })
+    const read = await findSittings(app, ports)
     if (show({ sittings: read() })) readSittings = read
   }
 
   /** Without results there is nothing to plan, and no need to download the reviews. */
   const planReview = async (isAsked: IsAsked): Promise<Plan> =>
-    (hasResults() && (await (await app().dailyReview?.())?.plan(isAsked))) || NO_REVIEW
+    (hasResults() && (await (await app.dailyReview?.())?.plan(isAsked))) || NO_REVIEW
 
   return createStore<UnfinishedState>((set, get) => ({
     isLoaded: false,
@@ -75,7 +72,7 @@ export function createUnfinished(app: () => App, ports: StorePorts): UnfinishedS
         if (round === rounds) set(found)
         return round === rounds
       }
-      const progress = app().progress.getState()
+      const progress = app.progress.getState()
       if (!progress.loaded) await progress.load()
       show({ today: toLocalDay(ports.now()) })
       await Promise.all([
@@ -95,7 +92,7 @@ export function createUnfinished(app: () => App, ports: StorePorts): UnfinishedS
       let cancel = (): void => {}
       const tick = (): void => {
         // Midnight begins a minute too, in every time zone.
-        const now = { minute: Math.floor(ports.now() / MINUTE), byLesson: app().progress.getState().byLesson }
+        const now = { minute: Math.floor(ports.now() / MINUTE), byLesson: app.progress.getState().byLesson }
         if (now.minute !== last.minute || now.byLesson !== last.byLesson) void get().refresh(isAsked)
         else if (get().sittings.length > 0) set({ sittings: readSittings() })
         last = now

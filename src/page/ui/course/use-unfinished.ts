@@ -2,11 +2,11 @@ import { useEffect } from 'react'
 import { useStore } from 'zustand/react'
 import { useAppStores } from '../../stores/index.ts'
 import type { IsAsked } from '../../stores/review/daily-review.ts'
-import type { UnfinishedState } from '../../stores/unfinished/unfinished.ts'
+import { unfinishedOf, type UnfinishedState } from '../../stores/unfinished/unfinished.ts'
 
 /** It is up to date only in a page that calls `useWatchUnfinished`. */
 export const useUnfinished = <T>(select: (state: UnfinishedState) => T): T =>
-  useStore(useAppStores().unfinished, select)
+  useStore(unfinishedOf(useAppStores()), select)
 
 /** Whether this lesson has edits and no pass, or a sitting without a result. */
 export const isUnfinished = ({ lessons, sittings }: UnfinishedState, id: string): boolean =>
@@ -14,7 +14,7 @@ export const isUnfinished = ({ lessons, sittings }: UnfinishedState, id: string)
 
 /** [U114] Follows the clock, the learner's results and what they do in other tabs. `isAsked` must not change. */
 export function useWatchUnfinished(isAsked?: IsAsked): void {
-  const { unfinished } = useAppStores()
+  const unfinished = unfinishedOf(useAppStores())
   useEffect(() => {
     const refresh = () => void unfinished.getState().refresh(isAsked)
     const stop = unfinished.getState().watch(isAsked)

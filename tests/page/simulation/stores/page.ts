@@ -9,6 +9,7 @@ import type { Authoring } from '../../../../src/page/authoring/stores/authoring.
 import { canEdit, hasPassed, isLive, type AppStores, type LessonStores } from '../../../../src/page/stores/index.ts'
 import type { Session } from '../../../../src/page/stores/school/client.ts'
 import type { Seat } from '../../../../src/page/stores/sitting/open.ts'
+import { unfinishedOf } from '../../../../src/page/stores/unfinished/unfinished.ts'
 import type { Button, Person, Place, Screen } from '../browser.ts'
 import { listAccountButtons, listDeskButtons, type Buttons, type Question } from './buttons.ts'
 import { killSandbox } from './lab.ts'
@@ -52,7 +53,7 @@ export class Page {
   }
 
   /** Reads anew what the first page would list. */
-  refresh = (): Promise<void> => this.#app.unfinished.getState().refresh(isAsked)
+  refresh = (): Promise<void> => unfinishedOf(this.#app).getState().refresh(isAsked)
 
   killSandbox = killSandbox
 
@@ -132,7 +133,7 @@ export class Page {
   }
 
   #listUnfinished(): Place[] {
-    const { lessons, sittings, review } = this.#app.unfinished.getState()
+    const { lessons, sittings, review } = unfinishedOf(this.#app).getState()
     const ids = [...lessons, ...sittings.map(({ lessonId }) => lessonId)]
     const desks = Object.entries(site.ids).flatMap(([place, id]) => (ids.includes(id) ? [place as Place] : []))
     return typeof review === 'object' && review?.today.length ? [...desks, 'review'] : desks
@@ -146,7 +147,7 @@ export class Page {
     if (question) return { confirm: () => (ask(undefined), question.confirm()), cancel: () => ask(undefined) }
     if (stores) return listDeskButtons(app, stores, ask)
     if (seat) return { begin: () => (seat.status() === 'none' && seat.begin(1), this.show(place)) }
-    const { review } = app.unfinished.getState()
+    const { review } = unfinishedOf(app).getState()
     const item = place === 'review' && typeof review === 'object' && review?.today[0]
     if (item) return { answer: async () => (await app.dailyReview!()).record(item, 'again') }
     return place === 'account' ? listAccountButtons(app, ask) : {}
