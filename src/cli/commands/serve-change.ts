@@ -28,13 +28,20 @@ export async function announceChange(
   const report = [ofUpgrade, formatCourseChange(change)].filter((text) => text !== '').join('\n\n')
   if (report !== '') say(`\n${report}\n`)
   const isSerious =
-    ofUpgrade !== '' || change.grades.length > 0 || change.lessons.some(({ advice }) => advice.length > 0)
+    ofUpgrade !== '' ||
+    change.dropped !== null ||
+    change.grades.length > 0 ||
+    change.lessons.some(({ advice }) => advice.length > 0)
   return { change, upgrade, isSerious, isSilent: report === '', code: agreementCode(school, change, options) }
 }
 
 /** [SC187] Names the course that somebody agrees to, so that an option left in a service's command agrees to no other. */
 const agreementCode = ({ course }: School, { entries }: CourseChange, { randomRuns }: ChangeOptions): string =>
-  digest([courseDigest(course, randomRuns), entries.map(({ id, formerIds }) => [id, formerIds])]).slice(0, 8)
+  digest([
+    courseDigest(course, randomRuns),
+    course.withheld.dropLowest,
+    entries.map(({ id, formerIds }) => [id, formerIds]),
+  ]).slice(0, 8)
 
 /** [SC138] Throws unless somebody agrees: in the terminal, or by having given the change's `code` as `--agree`. */
 export async function requireAgreement(code: string, agreed: string | undefined): Promise<void> {

@@ -40,7 +40,7 @@ export const listGradeChanges = (
 
 /** [SC8] What to tell whoever starts the school; '' if there is nothing. */
 export function formatCourseChange(change: CourseChange): string {
-  const { entries, lessons, grades } = change
+  const { entries, lessons, grades, dropped } = change
   const faulty = entries.filter(({ failures }) => failures.length > 0)
   const sections = [
     ...faulty.map(({ id, failures }) => [
@@ -57,6 +57,11 @@ export function formatCourseChange(change: CourseChange): string {
             ...[...sentences, ...advice].map((text) => `    ${text}`),
           ]),
         ],
+    dropped
+      ? [
+          `Totals now leave out ${plural(dropped.after, 'lowest grade')} instead of ${dropped.before}, unless a class has its own rule.`,
+        ]
+      : [],
     listGradeChanges('This changes', change),
     grades.length === 0 && lessons.length > 0 ? ['No grade changes.'] : [],
   ]

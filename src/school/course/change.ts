@@ -24,6 +24,8 @@ export interface CourseChange {
   /** The lessons that have changed. `from`: the id that each had. `advice` is for whoever runs the server. */
   lessons: { id: string; from: string; sentences: string[]; advice: string[] }[]
   grades: GradeChange[]
+  /** Set if grading.yaml now drops another number of lowest grades, and a class with work follows it. */
+  dropped: { before: number; after: number } | null
   classes: { id: string; name: string }[]
 }
 
@@ -99,8 +101,17 @@ export async function planChange(
     entries,
     lessons: lessons.filter(({ sentences }) => sentences.length > 0),
     grades: grades.flat(),
+    dropped: usage.size > 0 ? await compareDropped(school) : null,
     classes,
   }
+}
+
+/** [SC188] A school does not know what it dropped before its first start with this version. */
+async function compareDropped({ db, course }: School): Promise<CourseChange['dropped']> {
+  const before = (await db.selectFrom('syllabus').select('drop_lowest').executeTakeFirst())?.drop_lowest ?? null
+  const follower = await db.selectFrom('classes').select('id').where('drop_lowest', 'is', null).executeTakeFirst()
+  const after = course.withheld.dropLowest
+  return follower && before !== null && before !== after ? { before, after } : null
 }
 
 /** [SC188] The list of changed grades shows neither. */
@@ -121,10 +132,11 @@ export async function applyChange(school: School, change: CourseChange): Promise
     await sql`lock table syllabus in exclusive mode`.execute(db)
     // grading.yaml may have another scheme. A total that has not changed is not sent again.
     for (const { id } of classes) await queueScores(school, db, { classId: id, lesson: TOTAL })
-    const json = JSON.stringify(entries)
+    const [json, drop_lowest] = [JSON.stringify(entries), school.course.withheld.dropLowest]
+    await db.updateTable('syllabus').set({ drop_lowest }).execute()
     if (JSON.stringify(await recordedSyllabus(db)) === json) return recordGroupWork(db, school.course, entries)
     await db.deleteFrom('syllabus').execute()
-    await db.insertInto('syllabus').values({ lessons: json }).execute()
+    await db.insertInto('syllabus').values({ lessons: json, drop_lowest }).execute()
     const digests = [...school.course.lessons.values()].map(({ digest }) => digest)
     await db.deleteFrom('regrades').where('applied_at', 'is', null).where('digest', 'not in', digests).execute()
     for (const { id, from } of lessons) if (id !== from) await moveRecords(db, from, id)

@@ -25,6 +25,7 @@ import { SAFE_DEFAULTS } from './migrations/021-safe-defaults.ts'
 import { GROUP_WORK } from './migrations/022-group-work.ts'
 import { UPGRADE_FROM_1_1 } from './migrations/023-upgrade-from-1-1.ts'
 import { ACTIONS } from './migrations/024-actions.ts'
+import { DROPPED_GRADES } from './migrations/025-dropped-grades.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
 import { HEALTH } from './migrations/008-operations.ts'
@@ -55,6 +56,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '022-group-work': GROUP_WORK,
   '023-upgrade-from-1-1': UPGRADE_FROM_1_1,
   '024-actions': ACTIONS,
+  '025-dropped-grades': DROPPED_GRADES,
 }
 
 export const isKnownMigration = (name: string): boolean => Object.hasOwn(MIGRATIONS, name)

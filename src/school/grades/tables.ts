@@ -104,5 +104,5 @@ export interface GradeTables {
     at: Date
   }
   /** One row: the course as the school last served it. */
-  syllabus: { is_only: Generated<boolean>; lessons: Json<SyllabusEntry[]> }
+  syllabus: { is_only: Generated<boolean>; lessons: Json<SyllabusEntry[]>; drop_lowest: number | null }
 }

@@ -1,0 +1,1 @@
+export const DROPPED_GRADES = ['alter table syllabus add drop_lowest integer']
