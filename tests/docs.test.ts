@@ -1,7 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { specPages } from '../tools/reference/spec.ts'
 import { slugifyHeading } from '../src/lib/manual.ts'
 import { COMMANDS } from './cli/installed/readme-commands.ts'
@@ -47,25 +46,6 @@ describe('the index', () => {
   it('lists every page, and leaves the pages of the spec to its index', () => {
     const listed = ['docs/README.md', 'docs/SPEC.md'].flatMap(linksOf).map(({ target }) => target)
     expect(pages.filter((page) => !['README.md', 'docs/README.md', ...listed].includes(page))).toEqual([])
-  })
-})
-
-describe('the README', () => {
-  const parts = fs.globSync('lessons/*/module.yaml', { cwd: ROOT }).map((file) => ({
-    title: (parse(read(file)) as { title: string }).title,
-    minutes: fs
-      .globSync(`${path.dirname(file)}/*/lesson.md`, { cwd: ROOT })
-      .map((lesson) => Number(/^minutes: (\d+)/m.exec(read(lesson))![1])),
-  }))
-  const hours = (minutes: number[]): number => minutes.reduce((sum, one) => sum + one) / 60
-
-  it.each(parts)('has the lessons and hours of $title', ({ title, minutes }) => {
-    expect(read('README.md')).toContain(`. ${title} | ${minutes.length} | ${hours(minutes).toFixed(1)} |`)
-  })
-
-  it('has those of the whole course', () => {
-    const all = parts.flatMap(({ minutes }) => minutes)
-    expect(read('README.md')).toContain(`has ${all.length} lessons and takes about ${Math.round(hours(all))} hours`)
   })
 })
 

@@ -17,12 +17,16 @@ async function withDue(page: Page, ...due: string[]): Promise<void> {
   await restore(page, LESSON, reviewed)
 }
 
-async function restore(page: Page, lessonId: string, reviewed: string[]): Promise<void> {
+async function restoreProgress(page: Page, lessonId: string, reviewed: string[]): Promise<void> {
   const lessons = [{ lessonId, passed: ['a'], total: 1, points: 1, pointsMax: 1, reviewed }]
   const buffer = Buffer.from(JSON.stringify({ format: 'faultline-progress', version: 1, lessons }))
   await page.goto('./#/progress')
   await page.locator('input[type=file]').setInputFiles({ name: 'backup.json', mimeType: 'application/json', buffer })
   await expect(page.getByText(/^1 of \d+ lessons finished/)).toBeVisible()
+}
+
+async function restore(page: Page, lessonId: string, reviewed: string[]): Promise<void> {
+  await restoreProgress(page, lessonId, reviewed)
   await page.getByRole('link', { name: 'Start today’s review' }).click()
 }
 
@@ -131,4 +135,15 @@ test('[RV5] a question comes back the next day if its first answer was wrong', a
   await expect(page.getByText('Right. It will come back')).toBeVisible()
   await expect(page.locator('.choice[open]')).toHaveCount(1)
   await look(page, 'question')
+})
+
+test('[RV15] a review that stays open gets the new day’s items at midnight', async ({ page }) => {
+  const evening = new Date(2027, 0, 4, 23, 58).getTime()
+  await page.clock.install({ time: evening })
+  const reviewed = fs.readdirSync(frozen(LESSON, 'reviews')).map((name) => `${evening - 60_000} again pull ${name}`)
+  await restoreProgress(page, LESSON, reviewed)
+  await page.goto('./#/review')
+  await expect(page.getByText('That is all for today')).toBeVisible()
+  await page.clock.fastForward('03:00')
+  await expect(button(page, 'Request changes')).toBeVisible()
 })
