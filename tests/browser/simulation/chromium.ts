@@ -5,7 +5,7 @@ import { test } from '../test.ts'
 import { installEyes } from './eyes.ts'
 import { BLANK_PAGE, openFront, type Front } from './front.ts'
 import { installHooks } from './hooks.ts'
-import { despiteRestart } from './rest.ts'
+import { despiteRestart, PATIENCE_MS } from './rest.ts'
 import { ADDRESSES, LESSON_IDS, type Site } from './sites.ts'
 import { fillStorage, readStorage } from './storage.ts'
 import { ChromiumTab } from './tab.ts'
@@ -41,6 +41,8 @@ class Profile implements Browser {
   readonly #picture: string
   readonly #tabs = new Set<ChromiumTab>()
   readonly #errors: string[] = []
+  /** Some of Playwright's calls have no time limit. They fail when their context closes. */
+  readonly #watchdog = setTimeout(() => void this.#context.close({ reason: 'A step hangs.' }), PATIENCE_MS)
   #inFront: ChromiumTab | null = null
   #days = 0
   #drops = 0
@@ -55,6 +57,7 @@ class Profile implements Browser {
     this.#context = context
     this.#blank = blank
     context.setDefaultTimeout(60_000)
+    context.setDefaultNavigationTimeout(60_000)
     context.on('weberror', (event) => this.#errors.push(event.error().stack || String(event.error())))
   }
 
@@ -101,6 +104,7 @@ class Profile implements Browser {
   }
 
   async stored(): Promise<Stored> {
+    this.#watchdog.refresh()
     const ofTabs = this.#inTabs((): Stored => Object.entries(sessionStorage), 0)
     return (await Promise.all([readStorage(this.#blank), ofTabs.then((all) => all.flat())])).flat()
   }
@@ -110,6 +114,7 @@ class Profile implements Browser {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    clearTimeout(this.#watchdog)
     await this.#inFront?.page.screenshot({ path: this.#picture, timeout: 10_000 }).catch(() => {})
     await this.#context.close()
     await this.#front.close()

@@ -41,6 +41,7 @@ export function watchWork(page: Page): () => Promise<void> {
     requests++
   })
   page.on('requestfinished', end).on('requestfailed', end)
+  page.on('close', () => loading.forEach(({ resolve }) => resolve()))
 
   async function isAtRest(): Promise<boolean> {
     const before = loading.size === 0 ? requests : NaN

@@ -72,8 +72,10 @@ export class ChromiumTab implements Tab {
   }
 
   async close(isCrash: boolean): Promise<void> {
-    if (isCrash) await crash(this.page)
-    await Promise.all([this.page.waitForEvent('close'), this.page.close({ runBeforeUnload: !isCrash })])
+    const { page } = this
+    if (isCrash) await this.#crash()
+    const closed = page.waitForEvent('close')
+    await Promise.race([closed, page.close({ runBeforeUnload: !isCrash }).then(() => closed)])
   }
 
   async type(words: string): Promise<void> {
@@ -162,6 +164,15 @@ export class ChromiumTab implements Tab {
     )
     this.#person = screen?.person ?? this.#person
     return screen ?? { ...NO_PAGE, person: this.#person }
+  }
+
+  async #crash(): Promise<void> {
+    const { page } = this
+    // The service worker may share the tab's process. Under Playwright, the next tab hung after both had died together.
+    const session = await page.context().newCDPSession(page)
+    await session.send('ServiceWorker.enable')
+    await session.send('ServiceWorker.stopAllWorkers')
+    await Promise.race([page.waitForEvent('crash'), crash(page)])
   }
 
   #button(name: string) {
