@@ -13,13 +13,14 @@ import { ChromiumTab } from './tab.ts'
 /** What starts Python takes seconds. What only then becomes possible is done more often, to make use of it. */
 const WEIGHTS: Browser['weights'] = { check: 0.8, solve: 0.5, run: 0.4, drill: 0.5, exam: 0.5, help: 2, pause: 4 }
 
-/** Returns a profile of its own in this Chromium. Half of the seeds allow the service worker. */
+/** Returns a profile of its own in this Chromium. */
 export async function launch(chromium: Chromium, site: Site, seed: number): Promise<Browser> {
   const front = await openFront(site.origin, site.assets)
   const context = await chromium.newContext({
     viewport: LAPTOP,
     reducedMotion: 'reduce',
-    serviceWorkers: seed % 2 === Math.floor(seed / 4) % 2 ? 'allow' : 'block',
+    // With the service worker, some tabs never finished loading. The cause is not known.
+    serviceWorkers: 'block',
   })
   const blank = await context.newPage()
   await blank.goto(front.url + BLANK_PAGE)

@@ -1,7 +1,7 @@
 import type { Page, Request } from '@playwright/test'
 
 /** Ends a wait for a page that hangs. A sitting's lab takes the longest to start. */
-const PATIENCE_MS = 240_000
+export const PATIENCE_MS = 240_000
 
 /** Repeats `read` if the page restarts itself meanwhile, as it does for signing in and out. */
 export async function despiteRestart<T>(page: Page, read: () => Promise<T>): Promise<T> {

@@ -73,7 +73,7 @@ export class ChromiumTab implements Tab {
 
   async close(isCrash: boolean): Promise<void> {
     const { page } = this
-    if (isCrash) await this.#crash()
+    if (isCrash) await Promise.race([page.waitForEvent('crash'), crash(page)])
     const closed = page.waitForEvent('close')
     await Promise.race([closed, page.close({ runBeforeUnload: !isCrash }).then(() => closed)])
   }
@@ -164,15 +164,6 @@ export class ChromiumTab implements Tab {
     )
     this.#person = screen?.person ?? this.#person
     return screen ?? { ...NO_PAGE, person: this.#person }
-  }
-
-  async #crash(): Promise<void> {
-    const { page } = this
-    // The service worker may share the tab's process. Under Playwright, the next tab hung after both had died together.
-    const session = await page.context().newCDPSession(page)
-    await session.send('ServiceWorker.enable')
-    await session.send('ServiceWorker.stopAllWorkers')
-    await Promise.race([page.waitForEvent('crash'), crash(page)])
   }
 
   #button(name: string) {
