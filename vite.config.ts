@@ -46,7 +46,7 @@ const groups = (
     ],
     [
       'panel-parts',
-      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|lib[\\/]random|http[\\/]headers)\.ts)$/,
+      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
     ],
     [
       'icons',
