@@ -11,7 +11,7 @@ import { fillStorage, readStorage } from './storage.ts'
 import { ChromiumTab } from './tab.ts'
 
 /** What starts Python takes seconds. What only then becomes possible is done more often, to make use of it. */
-const WEIGHTS: Browser['weights'] = { check: 0.8, solve: 0.5, run: 0.4, drill: 0.5, exam: 0.5, help: 2, pause: 4 }
+const WEIGHTS: Browser['weights'] = { check: 1.5, solve: 0.5, run: 0.4, drill: 0.5, exam: 0.5, help: 4, pause: 4 }
 
 /** Returns a profile of its own in this Chromium. */
 export async function launch(chromium: Chromium, site: Site, seed: number): Promise<Browser> {
