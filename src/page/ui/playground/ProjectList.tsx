@@ -40,11 +40,12 @@ export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
     [projects, kind, atSchool],
   )
   useEffect(() => {
-    // Another tab may have changed the projects.
+    // Another tab may have changed the projects, or the learner may go back before a new one has opened.
     const refresh = () => void change()
     refresh()
-    window.addEventListener('focus', refresh)
-    return () => window.removeEventListener('focus', refresh)
+    const left = new AbortController()
+    for (const event of ['focus', 'hashchange']) addEventListener(event, refresh, { signal: left.signal })
+    return () => left.abort()
   }, [change])
 
   const duplicate = (id: string) =>
