@@ -8,7 +8,8 @@ export class PageNotStored extends Error {}
 export async function storePage(): Promise<StoredPage> {
   const worker = await install()
   let page = await storedPage()
-  if (page === null && worker?.state === 'activated') {
+  // A worker describes its page when it takes over, so one that still waits has to be asked.
+  if (worker?.state === 'installed' || (page === null && worker?.state === 'activated')) {
     await repair(worker)
     page = await storedPage()
   }
@@ -17,15 +18,24 @@ export async function storePage(): Promise<StoredPage> {
   throw new PageNotStored()
 }
 
-/** Returns the site's newest worker, once it is active or has failed. */
+/**
+ * How long (ms) to wait for an installed worker to take over. Chromium holds it back for up to five minutes while its
+ * predecessor is busy, but no longer than until the tabs close.
+ */
+const TAKEOVER_MS = 5000
+
+/** Returns the site's newest worker, once it is active, has failed, or is being held back. */
 async function install(): Promise<ServiceWorker | null> {
   const registration = await navigator.serviceWorker.register('./service-worker.js')
   await registration.update()
   const worker = registration.installing ?? registration.waiting ?? registration.active
-  while (worker !== null && worker.state !== 'activated' && worker.state !== 'redundant')
-    await new Promise((resolve) => {
-      worker.addEventListener('statechange', resolve, { once: true })
+  while (worker !== null && worker.state !== 'activated' && worker.state !== 'redundant') {
+    const isHeldBack = await new Promise<boolean>((resolve) => {
+      worker.addEventListener('statechange', () => resolve(false), { once: true })
+      if (worker.state === 'installed') setTimeout(resolve, TAKEOVER_MS, true)
     })
+    if (isHeldBack) break
+  }
   return worker
 }
 
