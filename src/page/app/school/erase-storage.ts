@@ -4,6 +4,8 @@ import { clearTab, SESSION_KEY } from './stored-session.ts'
 
 /** Changes with each erasure. */
 const ERASURE_KEY = 'faultline:erasure'
+/** As long as an id. */
+const NO_ERASURE = '0'.repeat(24)
 
 /** The databases and keys that hold work. The owner's name follows, unless it is the host's guest. */
 const WORK = /^faultline(?:-projects|-versions|-checkpoints|:journal|:answers|:variant|:sitting|:puzzles|:backups)?$/
@@ -56,6 +58,8 @@ export async function eraseStorage(erasure: Erasure, newId: () => string): Promi
 /** Seals this page's storage from the next erasure on. Returns a function that tells whether there has been one. */
 export function sealOnErasure(): () => boolean {
   const latest = () => tryUnsealed((storage) => storage.getItem(ERASURE_KEY))
+  // Replacing the key needs no room, so a full storage cannot keep an erasure from the other tabs.
+  if (latest() === null) tryUnsealed((storage) => storage.setItem(ERASURE_KEY, NO_ERASURE))
   const known = latest()
   const wasErased = (): boolean => latest() !== known
   sealStorageWhen(wasErased)
