@@ -67,6 +67,17 @@ async function pass(page: Page): Promise<void> {
   await expect(page.getByText('All checks pass').first()).toBeVisible(SLOW)
 }
 
+/** Runs in the page. A result is stored some milliseconds after it is shown. */
+async function hasStoredPass(): Promise<boolean> {
+  const resultOf = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)))
+  const { name } = (await indexedDB.databases()).find((one) => /^faultline(:|$)/.test(one.name!))!
+  const database = await resultOf(indexedDB.open(name!))
+  const results = await resultOf(database.transaction('progress').objectStore('progress').getAll())
+  database.close()
+  return results.some((result: { finished?: number }) => result.finished !== undefined)
+}
+
 for (const [isPacked, name] of [
   [true, 'the packed site'],
   [false, 'the site of `npm start`'],
@@ -102,6 +113,7 @@ test('[U123] an update of the site while the learner is offline costs no work, a
   expect(await isUpdated(page)).toBe(false)
   await replaceFile(page, `${SOLUTION}import itsdangerous  # written offline\n`)
   await pass(page)
+  await expect.poll(() => page.evaluate(hasStoredPass)).toBe(true)
 
   await site.setOnline(true)
   await page.context().setOffline(false)

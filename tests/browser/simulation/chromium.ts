@@ -32,6 +32,8 @@ export async function launch(chromium: Chromium, site: Site, seed: number): Prom
 class Profile implements Browser {
   readonly lessonIds = LESSON_IDS
   readonly weights = WEIGHTS!
+  /** The first page loads its list in several stages, and Playwright hears of each request a moment late. */
+  readonly patience = 40
   readonly isSchool: boolean
   readonly accountIds: Browser['accountIds']
   readonly #site: Site

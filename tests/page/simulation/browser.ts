@@ -119,6 +119,8 @@ export interface Browser extends AsyncDisposable {
   accountIds: Partial<Record<Learner, string>>
   /** Scales how often the person does something, for what takes this driver long. */
   weights?: Partial<Record<Button | Trouble | Place, number>>
+  /** How often to rest and look again while the first page lacks something, if `rest` may end too early. */
+  patience?: number
   /** Opens the site's first page. */
   openTab(): Promise<Tab>
   cause(trouble: Trouble): Promise<void>

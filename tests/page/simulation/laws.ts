@@ -89,7 +89,7 @@ const pauseHolds: Law = ({ ledger, screen }) => {
 }
 
 /** [U91] */
-const unfinishedIsListed: Law = ({ ledger, screen: { person, unfinished }, isAtRest, isHealthy }) => {
+export const unfinishedIsListed: Law = ({ ledger, screen: { person, unfinished }, isAtRest, isHealthy }) => {
   if (unfinished === null || !isAtRest || !isHealthy) return
   const { sittings, review } = ledger.of(person)
   const isBegun = (lesson: Place) => ledger.wordsAt(person, lesson).some(({ onlyIn }) => onlyIn === null)

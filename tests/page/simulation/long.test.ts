@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { useSchool } from '../../school/fixture.ts'
 import { explore } from './explore.ts'
+import { replay } from './simulate.ts'
+import type { Step } from './steps.ts'
 import { launchStores } from './stores/launch.ts'
 import { enrolLearners } from './stores/school.ts'
 import { IDS } from './stores/site.ts'
@@ -18,3 +20,15 @@ it(
     expect(violations.join('\n\n')).toBe('')
   },
 )
+
+it('[U92] an erasing sign-out reaches a second tab although the storage is full', async () => {
+  const steps: Step[] = [
+    { do: 'sign in', learner: 'Learner Two', isShared: false },
+    { do: 'open a tab' },
+    { do: 'suffer', trouble: 'fill the storage' },
+    { do: 'visit', place: 'account' },
+    { do: 'press', button: 'sign out and erase', clicks: 1 },
+  ]
+  const launch = async (seed: number) => launchStores(seed, await enrolLearners(school))
+  expect(await replay(launch, 5832, steps)).toEqual({ seed: 5832, steps, violation: null })
+})

@@ -1,5 +1,5 @@
 import { DESKS, Missed, PEOPLE, type Browser, type Button, type Person, type Screen, type Tab } from './browser.ts'
-import { findLeak, LAWS } from './laws.ts'
+import { findLeak, LAWS, unfinishedIsListed } from './laws.ts'
 import { isDesk, Ledger, type Work } from './ledger.ts'
 import type { Situation, Step } from './steps.ts'
 
@@ -53,6 +53,10 @@ export class Visit {
     const stored = await browser.stored()
     const state = { isAtRest: !isHasty, isHealthy: !this.#isOffline && !this.#isFull }
     const evidence = { browser, ledger, screen, stored, dump: JSON.stringify(stored), ...state }
+    for (let left = browser.patience ?? 0; left > 0 && unfinishedIsListed(evidence); left--) {
+      await browser.rest()
+      screen.unfinished = (await front.tab.look()).unfinished
+    }
     for (const law of LAWS) {
       const broken = law(evidence)
       if (broken) throw new Violation(broken)
