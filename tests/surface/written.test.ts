@@ -1,4 +1,4 @@
-import { openDB } from 'idb'
+import { openDB, unwrap } from 'idb'
 import { beforeAll, it, vi } from 'vitest'
 import type { Results } from '../../src/grading/results.ts'
 import { resultsCsv, resultsJson } from '../../src/grading/result-formats.ts'
@@ -43,6 +43,7 @@ beforeAll(() => {
 it("the browser's database keeps its name, version, tables and rows", async () => {
   const calls: string[] = []
   const note = (what: string, ...values: unknown[]): void => void calls.push(`${what} ${JSON.stringify(values)}`)
+  vi.mocked(unwrap).mockReturnValue({ transaction() {} } as never)
   vi.mocked(openDB).mockImplementation(async (name, version, callbacks) => {
     note('database', name, version)
     const database = { createObjectStore: (...values: unknown[]) => note('table', ...values), getAll: () => [] }
