@@ -110,17 +110,16 @@ test('[U96] [U97] the second tab takes over by itself, with the last words of on
 })
 
 test('[U99] a connection to the database that is lost without an event is opened again', async ({ page }) => {
-  await openLesson(page)
-  await page.evaluate(() => {
-    const { transaction } = IDBDatabase.prototype
-    IDBDatabase.prototype.transaction = function (...args) {
-      if (this.name === 'faultline') {
-        IDBDatabase.prototype.transaction = transaction
-        this.close()
-      }
-      return transaction.apply(this, args)
+  await page.addInitScript(() => {
+    const { open } = IDBFactory.prototype
+    IDBFactory.prototype.open = function (...args) {
+      const request = open.apply(this, args)
+      addEventListener('drop-connections', () => request.result.close())
+      return request
     }
   })
+  await openLesson(page)
+  await page.evaluate(() => dispatchEvent(new Event('drop-connections')))
   await typeAtStart(page, '# kept')
   await expect(page.getByText('Saved in this browser')).toBeVisible()
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('journal')))).toEqual([])
