@@ -45,11 +45,14 @@ export async function queueDeletions(db: Db, queue: Queue, backup: string): Prom
 /** Carries out those that the restored school does not know of, before it serves anybody. Returns how many. */
 export async function repeatDeletions(school: School): Promise<number> {
   const { boss } = school.queue
+  const fetchSome = () => boss.fetch<Jobs['deletion']>('deletion', { batchSize: 100 })
+  const jobs = []
+  for (let some = await fetchSome(); some.length > 0; some = await fetchSome()) jobs.push(...some)
   let repeated = 0
-  for (let jobs; (jobs = await boss.fetch<Jobs['deletion']>('deletion', { batchSize: 100 })).length > 0;)
-    for (const { id, data } of jobs) {
-      repeated += Number(await repeatDeletion(school, data))
-      await boss.complete('deletion', id)
-    }
+  // Jobs of one transaction come in any order, and an account is erased only after it was deleted.
+  for (const { id, data } of jobs.sort((a, b) => Number(a.data.isErasure) - Number(b.data.isErasure))) {
+    repeated += Number(await repeatDeletion(school, data))
+    await boss.complete('deletion', id)
+  }
   return repeated
 }
