@@ -79,7 +79,7 @@ it(
 
 No grade changes.`)
     await applyChange(test.school, change)
-    expect((await overview()).attention.map(({ kind }) => kind)).toEqual(['course-changed', 'doubt'])
+    expect((await overview()).attention.map(({ kind }) => kind)).toEqual(['course-changed', 'regrade', 'doubt'])
 
     const address = `${inClass}/regrades/${LESSON}`
     const preview = () => test.json<Regrade>(instructor, 'GET', address)
