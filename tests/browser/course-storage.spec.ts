@@ -12,6 +12,7 @@ async function openStorage(page: Page): Promise<void> {
   const scripts = {
     'database.js': readModule('database.ts'),
     'connection.ts': readModule('connection.ts'),
+    'storage.ts': readModule('storage.ts'),
     'idb.js': read('node_modules/idb/build/index.js'),
   }
   for (const [name, body] of Object.entries(scripts))
