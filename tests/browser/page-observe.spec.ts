@@ -58,7 +58,11 @@ test('[S5] [S6] in the PostgreSQL lesson, a slow database is blamed on the datab
   await follow(page, /five kettle orders/)
   await openPanel(page, 'Traces')
   await page.getByRole('tabpanel').getByRole('searchbox').fill('"lock wait"')
-  await page.getByTestId('trace').filter({ hasText: 'lock wait' }).first().click()
+  const blocked = page.getByTestId('trace').filter({ hasText: 'lock wait' }).first()
+  await blocked.waitFor()
+  // Until the requests have ended, their new rows move the others from under the pointer.
+  await expect(page.getByRole('tabpanel').getByText('0 waiting', { exact: true })).toBeVisible(SLOW)
+  await blocked.click()
   await expect(details).toContainText(/was blocked for .* by another request, POST \/orders/)
   await shot(page, 'lock')
   await page.setViewportSize(PHONE)
