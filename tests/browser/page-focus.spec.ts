@@ -81,7 +81,7 @@ test('[DB14] [U81] the debugger names a syntax error, and a reset takes its mark
 test('[U108] the focus stays near a button that goes, and starts anew on another page', async ({ page }) => {
   await openLesson(page, `./#/lesson/${LESSON}`)
   await button(page, 'Command palette').press('Enter')
-  await page.getByRole('searchbox').waitFor()
+  await expect(page.getByRole('searchbox')).toBeFocused()
   await page
     .locator('[aria-label="Command palette"]:is(button)')
     .evaluate((one: HTMLElement) => (one.style.display = 'none'))

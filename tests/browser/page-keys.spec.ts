@@ -117,6 +117,18 @@ test('Enter indents a block even if the browser is never idle', async ({ page })
   await expect(page.locator('.view-line', { hasText: '42' })).toHaveText(/^\s{4}42$/)
 })
 
+test('Escape closes a palette that has not got the focus yet', async ({ page }) => {
+  await openLesson(page)
+  await page.evaluate(() => {
+    for (const key of [{ key: 'k', code: 'KeyK', ctrlKey: true }, { key: 'Escape' }])
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true }))
+  })
+  // An open palette would take this key, or block it.
+  await page.keyboard.press('Alt+n')
+  await expect(page.getByRole('textbox', { name: 'Path in the project' })).toBeVisible()
+  await expect(page.getByRole('searchbox')).toHaveCount(0)
+})
+
 test('[U3] the keys of the page work after the editor has searched', async ({ page }) => {
   await openLesson(page)
   await codeArea(page).click()

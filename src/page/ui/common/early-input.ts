@@ -31,11 +31,11 @@ const isSame = (event: KeyboardEvent, other: KeyboardEvent): boolean =>
   (['code', 'key', 'ctrlKey', 'metaKey', 'altKey', 'shiftKey'] as const).every((part) => event[part] === other[part])
 
 type Field = 'palette' | 'code' | 'terminal' | 'search'
-let typing: { into: Field; text: string } | null = null
+let typing: { into: Field; text: string; cancel?: (() => void) | undefined } | null = null
 
-/** Keeps everything typed from now on for a field that is still loading. */
-export function bufferTyping(into: Field): void {
-  typing = { into, text: '' }
+/** Keeps everything typed from now on for a field that is still loading. Escape discards that, and calls `cancel`. */
+export function bufferTyping(into: Field, cancel?: () => void): void {
+  typing = { into, text: '', cancel }
   window.addEventListener('keydown', keepKey, true)
   window.addEventListener('pointerdown', discardTyping, true)
 }
@@ -60,8 +60,10 @@ function keepKey(event: KeyboardEvent): void {
   if (typing === null || event.ctrlKey || event.metaKey || event.altKey) return
   event.preventDefault()
   event.stopPropagation()
-  if (event.key === 'Escape') discardTyping()
-  else if (event.key === 'Backspace') typing.text = typing.text.slice(0, -1)
+  if (event.key === 'Escape') {
+    typing.cancel?.()
+    discardTyping()
+  } else if (event.key === 'Backspace') typing.text = typing.text.slice(0, -1)
   else if (event.key === 'Enter' && (typing.into === 'code' || typing.into === 'terminal')) typing.text += '\n'
   else if (event.key.length === 1) typing.text += event.key
 }

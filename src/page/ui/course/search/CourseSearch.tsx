@@ -16,7 +16,7 @@ export function CourseSearch() {
   const [isOpen, setOpen] = useState(false)
   const open = useCallback(() => {
     // Text typed while the palette loads belongs to it.
-    bufferTyping('palette')
+    bufferTyping('palette', () => setOpen(false))
     setOpen(true)
   }, [])
   const close = () => {

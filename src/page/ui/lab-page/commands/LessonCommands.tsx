@@ -58,7 +58,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
     (): PageActions => ({
       openPalette: () => {
         // If the palette has not loaded yet, keep what is typed meanwhile for it, not for the code.
-        bufferTyping('palette')
+        bufferTyping('palette', () => setOverlay(null))
         setOverlay('palette')
       },
       openKeys: () => setOverlay('keys'),
