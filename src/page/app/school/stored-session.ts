@@ -41,7 +41,9 @@ export function writeSession(session: Session | null): void {
     }
     const ofTab = readFrom(() => sessionStorage)
     sessionStorage.removeItem(SESSION_KEY)
-    if (session !== null) ofBrowser.setItem(SESSION_KEY, JSON.stringify(session))
-    else ofBrowser.removeItem(ofTab === null ? SESSION_KEY : SHARED_KEY)
+    if (session === null) return ofBrowser.removeItem(ofTab?.isShared ? SHARED_KEY : SESSION_KEY)
+    const text = JSON.stringify(session)
+    // If the browser has no room, the person is signed in for this tab alone.
+    if (!tryUnsealed(() => ofBrowser.setItem(SESSION_KEY, text) ?? true)) sessionStorage.setItem(SESSION_KEY, text)
   })
 }
