@@ -13,11 +13,13 @@ import {
   createAnswerStorage,
   createVariantStorage,
   createLocalJournal,
+  createPassJournal,
   localFolderJournal,
   localSettings,
   createSittingStorage,
 } from '../../src/page/stores/persist/local.ts'
 import type { LessonProgress } from '../../src/page/stores/ports.ts'
+import { NOTHING } from '../../src/page/stores/progress.ts'
 import { buildRecordFiles } from '../../src/page/stores/record-files.ts'
 import { pin, section } from './pin.ts'
 import { linesOf, type Shape } from './read/shape.ts'
@@ -68,6 +70,7 @@ it('local storage keeps its keys', async () => {
   vi.stubGlobal('window', { localStorage: { setItem: (key: string) => keys.push(key) } })
   for (const owner of ['', 'OWNER']) {
     createLocalJournal(owner).write('LESSON', [])
+    createPassJournal(owner).write('LESSON', { ...NOTHING, lessonId: 'LESSON' })
     createSittingStorage(owner).write('SITTING', {})
     createAnswerStorage(owner).write('LESSON', [])
     createVariantStorage(owner).write('LESSON', 0)

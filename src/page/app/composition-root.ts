@@ -24,6 +24,7 @@ import {
   createAnswerStorage,
   createVariantStorage,
   createLocalJournal,
+  createPassJournal,
   localFolderJournal,
   localSettings,
   createSittingStorage,
@@ -168,7 +169,12 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
         })
   }
   let projects: ProjectStorage | undefined
-  const [local, journalled] = [createPatientStorage(pageTimers), createPatientStorage(pageTimers)]
+  const openPatientStorage = (topic: string) => {
+    const storage = createPatientStorage(pageTimers, openTabChannel(owner, topic))
+    addEventListener('pagehide', storage.storeRefused)
+    return storage
+  }
+  const [local, journalled] = [openPatientStorage('refused'), openPatientStorage('refused-journal')]
   const solvedPuzzles = createSolvedPuzzles(owner, local)
   const ports: StorePorts = {
     runtime,
@@ -201,7 +207,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     locate: async (request) => (await import('./locator.ts')).locateInPage(request),
     links: () => import('./run-links.ts'),
     drafts: database.drafts,
-    progress: database.progress,
+    progress: { ...database.progress, journal: createPassJournal(owner, journalled) },
     // A refused journal needs no bar: the draft follows it at once, and has its own warning.
     journal: createLocalJournal(owner, place, journalled),
     folders: folderPicker(window, newId),

@@ -302,9 +302,18 @@ export interface PassedWork {
   checks: { id: string; title: string; seed: number; points: number; hash: string }[]
 }
 
+/** [U95] Holds each pass from its verdict until it is stored. Unlike a database, it is written at once. */
+export interface PassJournal {
+  read(): LessonProgress[]
+  /** Without a pass, it forgets the lesson's. */
+  write(lessonId: string, pass?: LessonProgress): void
+}
+
 export interface ProgressStorage {
+  journal?: PassJournal
   load(): Promise<LessonProgress[]>
-  save(progress: LessonProgress): Promise<void>
+  /** Reads and replaces a lesson's result in one step, so that no other tab comes between. */
+  update(lessonId: string, change: (stored: LessonProgress | undefined) => LessonProgress): Promise<void>
 }
 
 export interface SettingsStorage {

@@ -67,9 +67,10 @@ export function createProgress(
       const { lessonId } = progress
       take(progress)
       try {
-        // Another tab may have stored a result for this lesson, so read it before replacing it.
-        const stored = (await read()).find((one) => one.lessonId === lessonId)
-        await storage.save(take(stored === undefined ? progress : bestOf(stored, progress, cards)))
+        await storage.update(lessonId, (stored) =>
+          take(stored === undefined ? progress : bestOf(rescoreProgress(stored, cards), progress, cards)),
+        )
+        if (isComplete(progress)) storage.journal?.write(lessonId)
         unstored.delete(lessonId)
       } catch {
         unstored.add(lessonId)
@@ -99,6 +100,7 @@ export function createProgress(
         set({ loaded: true, byLesson: { ...byLesson, ...get().byLesson } })
         report()
         await keepSecondHalves(stored ?? [])
+        await get().merge(storage.journal?.read() ?? [])
       },
       async refresh() {
         for (const stored of await read().catch(() => []))
@@ -110,6 +112,7 @@ export function createProgress(
         const [edition] = listCourseEditions(cards)
         const aid = aidOfNextPass(get().byLesson[lessonId])
         const finished = { ...progress, finished: now(), ...(edition && { edition }), ...(aid && { aid }) }
+        storage.journal?.write(lessonId, finished)
         await keep(finished)
         const passed = await work?.().catch(() => undefined)
         if (passed !== undefined) await keep({ ...finished, work: passed })

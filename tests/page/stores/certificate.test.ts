@@ -204,7 +204,7 @@ describe('[D24] a lesson that was split', () => {
 
   it('is passed in both halves by whoever passed the whole, even after they pass the first again', async () => {
     const { browser, stores, old, pass } = await updated()
-    await browser.tab().ports.progress.save(old)
+    await browser.tab().ports.progress.update(old.lessonId, () => old)
     await stores.progress.getState().load()
     await pass(LESSONS['p/b']![0]!)
     const stored = await browser.tab().ports.progress.load()

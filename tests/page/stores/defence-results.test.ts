@@ -7,7 +7,7 @@ import { createProgress } from '../../../src/page/stores/progress.ts'
 const PASS = { lessonId: 'a/b', passed: ['a'], total: 1, points: 5, pointsMax: 5 }
 
 async function device(at: number, practised: string[]) {
-  const progress = createProgress({ load: async () => [], save: async () => {} }, () => 0)
+  const progress = createProgress({ load: async () => [], update: async () => {} }, () => 0)
   await progress.getState().merge([PASS])
   await noteDefence(progress, 'a/b', { at, score: at, challenges: 5 })
   await notePractised(progress, 'a/b', practised)

@@ -96,7 +96,7 @@ export function fakeBrowser(): FakeBrowser {
         write: (name: string, value: unknown) => Boolean(browser.sittings.set(name, JSON.stringify(value))),
         remove: (name: string) => void browser.sittings.delete(name),
       }
-      const patient = createPatientStorage(timers, local)
+      const patient = createPatientStorage(timers, undefined, local)
       return {
         runtime,
         timers,
@@ -138,9 +138,9 @@ export function fakeBrowser(): FakeBrowser {
               if (browser.progressFails) throw new Error('blocked')
               return [...browser.progress.values()]
             },
-            save: async (one) => {
+            update: async (lessonId, change) => {
               if (browser.progressFails) throw new Error('blocked')
-              browser.progress.set(one.lessonId, one)
+              browser.progress.set(lessonId, change(browser.progress.get(lessonId)))
             },
           },
         },

@@ -7,6 +7,7 @@ const IN_BACKUP = [
   'faultline-projects',
   'faultline-versions',
   'faultline:journal',
+  'faultline:passes', // until the database has them
   'faultline:sitting', // records, clocks, the history of incidents and the days of study
   'faultline:answers',
   'faultline:puzzles',

@@ -100,11 +100,13 @@ it('[SC182] a tab that gets no answer opens without a session, and restarts once
   expect([readSession()?.account.id, second.onLate.mock.calls.length]).toEqual(['one', 1])
 })
 
-it('[SC73] somebody can sign in to a shared computer whose storage is full', () => {
+it.each([true, false])('[SC73] somebody can sign in and out while the storage is full (shared: %j)', (isShared) => {
   newTab()
   room.isFull = true
-  writeSession(sessionOf('one'))
-  expect(readSession()).toMatchObject(sessionOf('one'))
+  writeSession(sessionOf('one', isShared))
+  expect(readSession()).toMatchObject(sessionOf('one', isShared))
+  writeSession(null)
+  expect(readSession()).toBeNull()
 })
 
 /** Stores every kind of work, and returns its names. */
@@ -114,7 +116,7 @@ function storeWork(owner: string): string[] {
   const keys = [
     ...['journal', 'answers', 'variant', 'sitting'].map((kind) => `faultline:${kind}:${before}part/lesson`),
     ...['today:clock', 'defence:part/lesson'].map((name) => `faultline:sitting:${before}${name}`),
-    ...['puzzles', 'backups'].map((kind) => `faultline:${kind}${after}`),
+    ...['passes', 'puzzles', 'backups'].map((kind) => `faultline:${kind}${after}`),
   ]
   for (const name of names) databases.add(name)
   for (const key of keys) localStorage.setItem(key, '[]')

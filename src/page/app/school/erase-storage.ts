@@ -8,7 +8,8 @@ const ERASURE_KEY = 'faultline:erasure'
 const NO_ERASURE = '0'.repeat(24)
 
 /** The databases and keys that hold work. The owner's name follows, unless it is the host's guest. */
-const WORK = /^faultline(?:-projects|-versions|-checkpoints|:journal|:answers|:variant|:sitting|:puzzles|:backups)?$/
+const WORK =
+  /^faultline(?:-projects|-versions|-checkpoints|:journal|:passes|:answers|:variant|:sitting|:puzzles|:backups)?$/
 /** These say nothing about the person, or belong to an account whose id they have. */
 const IMPERSONAL = ['faultline-sandbox', 'faultline:out-of-memory', 'faultline:class-lessons', TAB_KEY, ERASURE_KEY]
 

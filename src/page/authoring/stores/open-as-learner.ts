@@ -23,7 +23,7 @@ import { carryOverDraft } from './earlier-copy.ts'
  */
 export function createIsolatedStores({ app, ports }: Authoring, isKept: boolean): AppStores {
   const load = async () => (await ports.progress.load()).filter(({ lessonId }) => isSharedLessonId(lessonId))
-  const storage = isKept ? { ...ports.progress, load } : { load: async () => [], save: async () => {} }
+  const storage = isKept ? { ...ports.progress, load } : { load: async () => [], update: async () => {} }
   const progress = createProgress(storage, ports.now, [], ports.timers)
   const { schoolWork: _schoolWork, ...rest } = app
   return { ...rest, progress, answers: isKept ? app.answers : null, school: null, platform: null }

@@ -219,9 +219,10 @@ export function autosaveWorkspace(
   }
 
   function receive(draft: Draft): void {
-    if (hasOwnEdits()) return keepAsLoss(getInitialContent(lesson, draft))
-    show(draft)
-    keepEdit()
+    if (!hasOwnEdits()) {
+      show(draft)
+      keepEdit()
+    } else if (!hasSameEdits(draft.edits, base)) keepAsLoss(getInitialContent(lesson, draft))
   }
 
   /** Lets the learner bring back a version that the present files have replaced. */

@@ -62,7 +62,11 @@ export function openDatabase(owner = '', place = ''): Database {
     },
     progress: {
       load: () => use((db) => db.getAll('progress')),
-      save: async (progress) => void (await use((db) => db.put('progress', { ...progress, place }))),
+      update: (lessonId, change) =>
+        use(async (db) => {
+          const { store, done } = db.transaction('progress', 'readwrite')
+          await Promise.all([store.get(lessonId).then((stored) => store.put({ ...change(stored), place })), done])
+        }),
     },
   }
 }

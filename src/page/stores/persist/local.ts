@@ -1,6 +1,13 @@
 import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
-import type { AnswerStorage, SettingsStorage, SittingStorage, SolvedPuzzles } from '../ports.ts'
+import type {
+  AnswerStorage,
+  LessonProgress,
+  PassJournal,
+  SettingsStorage,
+  SittingStorage,
+  SolvedPuzzles,
+} from '../ports.ts'
 import { createPatientStorage } from './patient-storage.ts'
 import { tryWebStorage, readJson, SETTINGS_KEY, writeJson } from './storage.ts'
 import type { Draft, FolderJournal, Journal, JournalContent, Step, UnwrittenEdits, VariantStorage } from './types.ts'
@@ -38,6 +45,21 @@ export function createLocalJournal(owner = '', place = '', storage = createPatie
       return parsed.success ? parsed.data : null
     },
     clear: (lessonId) => storage.remove(keyOf(lessonId)),
+  }
+}
+
+export function createPassJournal(owner = '', storage = createPatientStorage()): PassJournal {
+  const key = `faultline:passes${owner === '' ? '' : `:${owner}`}`
+  const read = () => [storage.read(key) ?? []].flat() as LessonProgress[]
+  return {
+    read,
+    write(lessonId, pass) {
+      const passes = read()
+        .filter((one) => one.lessonId !== lessonId)
+        .concat(pass ?? [])
+      if (passes.length > 0) storage.write(key, passes)
+      else storage.remove(key)
+    },
   }
 }
 

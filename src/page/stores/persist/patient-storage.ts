@@ -2,19 +2,31 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Timers } from '../ports.ts'
 import { retrier } from './retry.ts'
 import { readJson, tryWebStorage, writeJson } from './storage.ts'
+import type { TabChannel } from './types.ts'
 
-/** [U98] JSON in localStorage. What the browser refuses can still be read in this tab, and is stored once it has room. */
+/** [U98] JSON in localStorage. What the browser refuses can still be read in the open tabs, and is stored once it has room. */
 export interface PatientStorage {
   read(this: void, key: string): unknown
   /** Returns false if the browser refuses. */
   write(key: string, value: unknown): boolean
   remove(key: string): void
+  /** Tries again now, because the tab is about to close. */
+  storeRefused(this: void): void
   /** Whether any value waits to be stored. */
   isWaiting: StoreApi<boolean>
 }
 
 /** The storage underneath. */
-type JsonStorage = Omit<PatientStorage, 'isWaiting'>
+type JsonStorage = Pick<PatientStorage, 'read' | 'write' | 'remove'>
+
+/** `over`: the stored text that the value is to replace. */
+interface Refused {
+  value: unknown
+  over: string
+}
+
+/** What now waits under a key, if anything. With null, a new tab asks the others for all that waits. */
+export type RefusalMessage = [key: string, Refused | undefined] | null
 
 const LOCAL: JsonStorage = {
   read: readJson,
@@ -26,9 +38,12 @@ const LOCAL: JsonStorage = {
  * Without `timers`, a refused value waits for the next write of its key. A key such as `exam:clock` waits as long as
  * `exam` does, because it would otherwise describe the older value.
  */
-export function createPatientStorage(timers?: Timers, storage = LOCAL): PatientStorage {
-  /** `over`: the stored text that the value is to replace. */
-  const refused = new Map<string, { value: unknown; over: string }>()
+export function createPatientStorage(
+  timers?: Timers,
+  tabs?: TabChannel<RefusalMessage>,
+  storage = LOCAL,
+): PatientStorage {
+  const refused = new Map<string, Refused>()
   const isWaiting = createStore(() => false)
   const retry = timers && retrier(timers, storeRefused)
   const storedText = (key: string): string => JSON.stringify(storage.read(key) ?? null)
@@ -57,18 +72,27 @@ export function createPatientStorage(timers?: Timers, storage = LOCAL): PatientS
     for (const key of refused.keys()) flush(key)
     report()
   }
+  function change<T>(key: string, action: () => T): T {
+    const wasWaiting = refused.has(key)
+    const result = action()
+    if (wasWaiting || refused.has(key)) tabs?.post([key, refused.get(key)])
+    report()
+    return result
+  }
+
+  tabs?.listen((message) => {
+    if (message === null) return refused.forEach((entry, key) => tabs.post([key, entry]))
+    const [key, entry] = message
+    if (entry) refused.set(key, entry)
+    else refused.delete(key)
+    report()
+  })
+  tabs?.post(null)
   return {
     isWaiting,
+    storeRefused,
     read: (key) => waiting(key)?.value ?? storage.read(key),
-    write(key, value) {
-      const isStored = store(key, value)
-      report()
-      return isStored
-    },
-    remove(key) {
-      storage.remove(key)
-      refused.delete(key)
-      report()
-    },
+    write: (key, value) => change(key, () => store(key, value)),
+    remove: (key) => change(key, () => (refused.delete(key), storage.remove(key))),
   }
 }

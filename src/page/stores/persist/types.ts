@@ -87,9 +87,9 @@ export type TabMessage = { lessonId: string; tab: string } &
     | { type: 'unsaved'; draft: Draft }
   )
 
-export interface TabChannel {
-  post(message: TabMessage): void
-  listen(listener: (message: TabMessage) => void): () => void
+export interface TabChannel<Message = TabMessage> {
+  post(message: Message): void
+  listen(listener: (message: Message) => void): () => void
   /** Whether this tab is out of sight. Without it, the tab counts as visible. */
   isHidden?(): boolean
 }

@@ -104,6 +104,7 @@ export class Page {
     )
 
   signIn(session: Session): void {
+    void this.show('account')
     this.#app.school!.keep(session)
     this.#app.school!.restartAt('/')
   }

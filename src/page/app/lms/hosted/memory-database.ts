@@ -21,7 +21,7 @@ export function memoryDatabase(): Database {
     },
     progress: {
       load: async () => structuredClone([...progress.values()]),
-      save: async (lesson) => void progress.set(lesson.lessonId, structuredClone(lesson)),
+      update: async (lessonId, change) => void progress.set(lessonId, structuredClone(change(progress.get(lessonId)))),
     },
   }
 }

@@ -54,7 +54,7 @@ const app = createStores(
     projects: () => Promise.reject(new Error('This page has no playground.')),
     renderReadme: async () => [],
     tabs: { post() {}, listen: () => () => {} },
-    progress: { load: async () => [], save: async () => {} },
+    progress: { load: async () => [], update: async () => {} },
     sittings: { read: () => null, write: () => false },
     settings: {
       read: () => ({}),
