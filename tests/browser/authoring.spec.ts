@@ -94,7 +94,8 @@ test('[AU6] [AU8] [AU9] [AU10] [AU11] a lesson from the page passes the command,
   const backup = JSON.parse(fs.readFileSync(await download(other, 'Download a backup'), 'utf8')) as {
     lessons: unknown[]
   }
-  expect(backup.lessons).toEqual([])
+  // [AU22] The pass is kept under a name that no lesson of the course can have.
+  expect(backup.lessons).toMatchObject([{ lessonId: expect.stringMatching(/^shared\/01-no-ghost-writes~/) }])
   await other.context().close()
 })
 
