@@ -67,7 +67,7 @@ export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
     })
 
   return (
-    <section aria-labelledby="projects">
+    <section aria-labelledby="projects" aria-busy={cards === null && problem === ''}>
       <h2 id="projects">{title}</h2>
       {problem !== '' && <p role="alert">{problem}</p>}
       {cards?.length === 0 && (
