@@ -114,7 +114,7 @@ export default defineConfig(({ mode }) => ({
       treeshake: {
         moduleSideEffects: [
           {
-            test: /\/src\/(?:lib|contract|page\/stores|views\/reducers|page\/ui\/design)\/.*\.tsx?$/,
+            test: /\/src\/(?:lib|contract|lab\/reload|page\/stores|views\/reducers|page\/ui\/design)\/.*\.tsx?$/,
             sideEffects: false,
           },
         ],

@@ -12,6 +12,7 @@ const CORE = [
   'process/inference',
   'lab',
   'lab/packages',
+  'lab/reload',
   'lab/doctor',
   'lab/export',
   'lab/scaffold',
@@ -48,6 +49,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'process/inference': ['protocols'],
   lab: ['protocols', 'shell'],
   'lab/packages': [],
+  'lab/reload': [],
   'lab/doctor': ['lab', 'lab/packages'],
   'lab/export': ['lab', 'lab/packages'],
   'lab/scaffold': ['lab', 'lab/packages'],
@@ -78,6 +80,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'page/stores': [
     'protocols/http',
     'shell',
+    'lab/reload',
     'course/certify',
     'course/diff',
     'course/editions',
@@ -86,7 +89,7 @@ const MAY_IMPORT: Record<string, string[]> = {
     'views/debugger',
     'views/reducers',
   ],
-  'page/ui': ['course/certify', 'course/diff', 'course/review', 'course/sitting', 'page/stores', 'views'],
+  'page/ui': ['lab/reload', 'course/certify', 'course/diff', 'course/review', 'course/sitting', 'page/stores', 'views'],
   // Only `page/app` imports it, and on demand, so no learner's page loads the editor for lessons.
   'page/authoring': ['authoring', 'course', 'lab', 'page/stores', 'page/ui', 'views'],
   authoring: ['checks/defence', 'checks/grade', 'course', 'lab', 'runtime'],
@@ -95,7 +98,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   publish: [...CORE, 'node', 'grading'],
   school: [...CORE, 'node', 'grading', 'publish'],
   'page/app': [...CORE, 'page'],
-  cli: [...CORE, 'node', 'grading', 'publish', 'school', 'page/folder', 'page/stores'],
+  cli: [...CORE, 'node', 'grading', 'publish', 'school'],
 }
 
 const WITHOUT_PLATFORM = /^(node:|react|pyodide|zustand|vite|idb)/

@@ -73,3 +73,9 @@ export const isFolderPath = (path: string): boolean =>
     path
       .split('/')
       .every((part) => part !== '' && part !== '.' && part !== '..' && !/[\\\0:]/.test(part) && !isIgnoredName(part)))
+
+/**
+ * The page's requests to a folder that `faultline open` serves. Each carries the token, which no other page
+ * of this machine has.
+ */
+export const FOLDER_ENDPOINTS = { files: 'folder/files', file: 'folder/file', changes: 'folder/changes' } as const

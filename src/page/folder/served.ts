@@ -1,11 +1,8 @@
 import * as z from 'zod/mini'
 import { filesSchema } from '../../contract/files.ts'
-import type { Folder } from '../../contract/folder.ts'
+import { FOLDER_ENDPOINTS, type Folder } from '../../contract/folder.ts'
 
 /** The folder that `faultline open` serves, beside this very page. */
-
-/** The page's requests to it. Each carries the token, which no other page of this machine has. */
-export const FOLDER_ENDPOINTS = { files: 'folder/files', file: 'folder/file', changes: 'folder/changes' } as const
 
 const readingSchema = z.object({
   name: z.string(),

@@ -36,7 +36,7 @@ export type { AbandonedRun } from './run/abandoned-run.ts'
 export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui.ts'
 export { resolveRuntimeChoice, type RuntimeChoice } from './runtime-choice.ts'
 
-export type { BlockedReload } from './run/reload-plan.ts'
+export type { BlockedReload } from '../../lab/reload/reload-plan.ts'
 export { getLayoutLab, isLive, isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
 export {
   fetchBuffered,

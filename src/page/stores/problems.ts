@@ -1,7 +1,7 @@
 import { listProcessNames, type Lab, type LabEvent, type SourceProblem } from './contract.ts'
 import type { LabWithPods } from './cluster/with-pods.ts'
 import type { ProjectFiles } from './files.ts'
-import { contextFolder } from './run/affected-services.ts'
+import { contextFolder } from '../../lab/reload/affected-services.ts'
 
 /** A problem at a place in the workspace, for the editor's margin. */
 export interface Marker {

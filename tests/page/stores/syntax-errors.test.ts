@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
-import { findSyntaxErrors } from '../../../src/page/stores/run/syntax-errors.ts'
+import { findSyntaxErrors } from '../../../src/lab/reload/syntax-errors.ts'
 
 const runtime = createNodeRuntime()
 afterAll(() => runtime.dispose())

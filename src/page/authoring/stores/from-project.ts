@@ -4,7 +4,7 @@ import { selectServiceFiles } from '../../../contract/folder.ts'
 import { chooseInitialFiles } from '../../stores/folder/lesson.ts'
 import type { NewProject } from '../../stores/index.ts'
 import { loadProjectOrigin } from '../../stores/playground/origin.ts'
-import { contextFolder } from '../../stores/run/affected-services.ts'
+import { contextFolder } from '../../../lab/reload/affected-services.ts'
 import type { Authoring } from './authoring.ts'
 
 /** Returns a draft with a project's files, its saved requests and faults, and the outside world that it calls. */

@@ -1,6 +1,6 @@
 import { isManifest } from '../../../contract/cluster-files.ts'
 import { findKustomization, manifestArguments, isReadOnlyCommand, getKubectlVerb } from '../../../contract/kubectl.ts'
-import { contextFolder, editsForCluster } from '../run/affected-services.ts'
+import { contextFolder, editsForCluster } from '../../../lab/reload/affected-services.ts'
 import { applyEdits, computeFileEdits, selectServiceFiles, type LabEvent, type RunRequest } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import { withPods } from './with-pods.ts'

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import { contextFolder } from '../run/affected-services.ts'
+import { contextFolder } from '../../../lab/reload/affected-services.ts'
 import { setUpForChecks } from '../breaks/set-up.ts'
 import { showRecording } from '../breaks/show-recording.ts'
 import {

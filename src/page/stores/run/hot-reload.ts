@@ -1,7 +1,7 @@
 import type { KubectlCommand } from '../../../contract/cluster.ts'
 import { definesLab, isSameContent } from '../contract.ts'
 import { applyEdits, type ProjectFiles } from '../files.ts'
-import { editsForCluster } from './affected-services.ts'
+import { editsForCluster } from '../../../lab/reload/affected-services.ts'
 import type { RunContext } from './context.ts'
 import { createReload } from './reload-progress.ts'
 import { readValidLab } from './request.ts'

@@ -1,9 +1,9 @@
 import { computeFileEdits } from '../files.ts'
-import { servicesTouchedBy } from './affected-services.ts'
+import { servicesTouchedBy } from '../../../lab/reload/affected-services.ts'
 import type { RunContext } from './context.ts'
 import { goBack, momentInView } from './go-back.ts'
 import { filesAfter } from './past-run.ts'
-import { isProcessDown, prepareReload } from './reload-plan.ts'
+import { isProcessDown, prepareReload } from '../../../lab/reload/reload-plan.ts'
 import { countPastEvents, toTravelTarget } from './time-travel.ts'
 
 /** Restarts the services that contain an edited file, unless that is no longer wanted once it is planned. */

@@ -19,7 +19,7 @@ import type { PastMoment } from './time-travel.ts'
 import type { AbandonedRun } from './abandoned-run.ts'
 import type { PastRun } from './past-run.ts'
 import type { Fallback, StorePorts } from '../ports.ts'
-import type { BlockedReload } from './reload-plan.ts'
+import type { BlockedReload } from '../../../lab/reload/reload-plan.ts'
 import type { Reload } from './reload-progress.ts'
 import type { Failure } from './failures.ts'
 

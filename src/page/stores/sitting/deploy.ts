@@ -5,7 +5,7 @@ import type { Plan } from '../../../course/sitting/plan.ts'
 import { isDeployable } from '../../../course/sitting/rules.ts'
 import { applyEdits, computeFileEdits, type Files } from '../contract.ts'
 import { filesAfter } from '../run/past-run.ts'
-import { isProcessDown, prepareReload } from '../run/reload-plan.ts'
+import { isProcessDown, prepareReload } from '../../../lab/reload/reload-plan.ts'
 import type { StorePorts } from '../ports.ts'
 import type { RunStore } from '../run/state.ts'
 

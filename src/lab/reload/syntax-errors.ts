@@ -1,7 +1,6 @@
-import { HOME } from '../../../contract/container.ts'
-import type { FileContent, Files, SandboxRuntime } from '../contract.ts'
-import type { FileEdits } from '../contract.ts'
-import type { ProjectFiles } from '../files.ts'
+import { HOME } from '../../contract/container.ts'
+import type { FileContent, Files, FileEdits } from '../../contract/files.ts'
+import type { SandboxRuntime } from '../../contract/runtime.ts'
 
 /** A Python file that does not parse, for example because a line is only half typed. */
 export interface PythonSyntaxError {
@@ -35,7 +34,7 @@ const [NOW, BEFORE] = ['.now', '.before']
  */
 export async function findSyntaxErrors(
   runtime: Pick<SandboxRuntime, 'exec'>,
-  running: ProjectFiles,
+  running: Readonly<Files>,
   edits: FileEdits,
 ): Promise<PythonSyntaxError[]> {
   const edited = Object.entries(edits).filter(

@@ -1,16 +1,7 @@
-import { isManifest } from '../../../contract/cluster-files.ts'
-import {
-  copiesFile,
-  computeFileEdits,
-  definesLab,
-  mountsFile,
-  listProcessNames,
-  getServerSystem,
-  type FileEdits,
-  type Files,
-  type Lab,
-  type LabService,
-} from '../contract.ts'
+import { isManifest } from '../../contract/cluster-files.ts'
+import { copiesFile, mountsFile } from '../../contract/container.ts'
+import { computeFileEdits, type FileEdits, type Files } from '../../contract/files.ts'
+import { definesLab, listProcessNames, getServerSystem, type Lab, type LabService } from '../../contract/lab.ts'
 
 /** Files that a lab writes itself, or that are meant for people. No process reads them while it runs. */
 const NOT_CODE = /(^|\/)(README\.md|[^/]*\.log)$/

@@ -1,6 +1,8 @@
 import { servicesTouchedBy } from './affected-services.ts'
-import { definesLab, type FileEdits, type Lab, type LabEvent, type SandboxRuntime } from '../contract.ts'
-import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
+import { definesLab, type Lab } from '../../contract/lab.ts'
+import { applyEdits, computeFileEdits, type FileEdits, type Files } from '../../contract/files.ts'
+import type { LabEvent } from '../../contract/events.ts'
+import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { findSyntaxErrors, type PythonSyntaxError } from './syntax-errors.ts'
 
 /** A process that keeps running its last working version, because this file does not parse yet. */
@@ -55,8 +57,8 @@ export function isProcessDown(events: readonly LabEvent[], process: string): boo
 interface Reloading {
   lab: Lab
   /** The workspace as the running services know it, and as it is now. */
-  running: ProjectFiles
-  files: ProjectFiles
+  running: Readonly<Files>
+  files: Readonly<Files>
   isDown(process: string): boolean
 }
 
@@ -67,7 +69,7 @@ interface Reloading {
 export async function prepareReload(
   reloading: Reloading,
   runtime: Pick<SandboxRuntime, 'exec'>,
-): Promise<ReloadPlan & { running: ProjectFiles }> {
+): Promise<ReloadPlan & { running: Readonly<Files> }> {
   const { running, files } = reloading
   const edits = computeFileEdits(running, files)
   const plan = planReload(edits, reloading, await findSyntaxErrors(runtime, running, edits))
