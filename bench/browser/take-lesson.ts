@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DIST } from '../../src/node/system/paths.ts'
-import type { AppStores, LessonStores } from '../../src/page/stores/index.ts'
+import type { AppStores } from '../../src/page/stores/stores.ts'
+import type { LessonStores } from '../../src/page/stores/lesson-stores.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { BareTab } from './bare-tab.ts'
 import { processMemory, totalMemory, watchPeak } from './browser-memory.ts'

@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core'
-import type { LessonStores } from '../../src/page/stores/index.ts'
+import type { LessonStores } from '../../src/page/stores/lesson-stores.ts'
 import { serveHarness } from '../../tests/page/ui/panels/harness/built.ts'
 import { launch, openPage } from '../browser/launch.ts'
 import { busyFrames } from '../browser/tracing.ts'

@@ -1,6 +1,6 @@
 import type { EventOf, LabEvent } from '../../src/contract/events.ts'
 import type { TensorSample } from '../../src/contract/model-events.ts'
-import type { LessonStores } from '../../src/page/stores/index.ts'
+import type { LessonStores } from '../../src/page/stores/lesson-stores.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'

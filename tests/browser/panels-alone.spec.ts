@@ -1,4 +1,4 @@
-import type { LessonStores } from '../../src/page/stores/index.ts'
+import type { LessonStores } from '../../src/page/stores/lesson-stores.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { expect, test, type Locator, type Page } from './test.ts'

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { SECOND } from '../../src/lib/time.ts'
-import { createStores } from '../../src/page/stores/index.ts'
+import { createStores } from '../../src/page/stores/stores.ts'
 import type { SchoolClient } from '../../src/page/stores/school/client.ts'
 import { fakeBrowser, settle } from '../page/stores/fakes.ts'
 import { fakeRuntime, type FakeRun } from '../page/ui/fake-runtime.ts'

@@ -1,6 +1,7 @@
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import type { Fallback, RuntimeChoice } from '../stores/index.ts'
+import type { Fallback } from '../stores/ports.ts'
+import type { RuntimeChoice } from '../stores/runtime-choice.ts'
 
 /**
  * Runs each piece of work in the place that is chosen at that moment. If that place is unavailable, the page tells the

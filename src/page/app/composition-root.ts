@@ -32,14 +32,11 @@ import {
 } from '../stores/persist/local.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
 import { createPatientStorage } from '../stores/persist/patient-storage.ts'
-import {
-  createStores,
-  pageTimers,
-  type AppStores,
-  type RuntimeChoice,
-  type ProjectStorage,
-  type StorePorts,
-} from '../stores/index.ts'
+import { createStores, type AppStores } from '../stores/stores.ts'
+import { pageTimers } from '../stores/app-hooks.tsx'
+import type { RuntimeChoice } from '../stores/runtime-choice.ts'
+import type { ProjectStorage } from '../stores/playground/types.ts'
+import type { StorePorts } from '../stores/ports.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'

@@ -1,4 +1,4 @@
-import type { FolderPicker } from '../stores/index.ts'
+import type { FolderPicker } from '../stores/ports.ts'
 
 export function folderPicker(page: Window, newId: () => string): FolderPicker {
   // `faultline open` puts the token into the page's address.

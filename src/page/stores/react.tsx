@@ -6,29 +6,18 @@ import type { ChecksState } from './checks.ts'
 import { logKey } from './checks.ts'
 import type { LabEvent, Lesson, Ns } from './contract.ts'
 import { selectPytestFiles, selectTextFiles } from './contract.ts'
-import type { Timers } from './ports.ts'
-import type { ProgressState } from './progress.ts'
 import { createDisplayedLog, type DisplayedLog, type Frames } from './displayed-log.ts'
 import { isStarting, type RunState } from './run/state.ts'
-import type { SettingsState } from './settings.ts'
 import { isOwnProject, type LessonStores } from './lesson-stores.ts'
-import type { AppStores } from './stores.ts'
 import type { LogSource, UiState } from './ui.ts'
 import type { WorkspaceState } from './workspace.ts'
+import { pageTimers } from './app-hooks.tsx'
 
-const AppContext = createContext<AppStores | null>(null)
 const LessonContext = createContext<LessonStores | null>(null)
 const DisplayedLogContext = createContext<StoreApi<DisplayedLog> | null>(null)
 
 /** False in a part of the page that is folded away. Its components do not follow the run until it is shown again. */
 export const IsShown = createContext(true)
-
-export const pageTimers: Timers = {
-  after(ms, action) {
-    const timer = setTimeout(action, ms)
-    return () => clearTimeout(timer)
-  },
-}
 
 const pageFrames: Frames = {
   ...pageTimers,
@@ -39,10 +28,6 @@ const pageFrames: Frames = {
   // React renders before the next task, so this runs after it.
   soon: (action) => void setTimeout(action, 0),
   now: () => performance.now(),
-}
-
-export function AppStoresProvider({ stores, children }: { stores: AppStores; children: ReactNode }) {
-  return <AppContext value={stores}>{children}</AppContext>
 }
 
 export function LessonStoresProvider({ stores, children }: { stores: LessonStores; children: ReactNode }) {
@@ -58,12 +43,6 @@ export function LessonStoresProvider({ stores, children }: { stores: LessonStore
   )
 }
 
-export function useAppStores(): AppStores {
-  const stores = useContext(AppContext)
-  if (stores === null) throw new Error('useAppStores needs an <AppStoresProvider> above it')
-  return stores
-}
-
 /** The vanilla stores of the open lesson, for event handlers that only want to read or act once. */
 export function useLessonStores(): LessonStores {
   const stores = useContext(LessonContext)
@@ -71,14 +50,11 @@ export function useLessonStores(): LessonStores {
   return stores
 }
 
-const use = <S, T>(store: StoreApi<S>, select: (state: S) => T): T => useStore(store, select)
-
-export const useSettings = <T,>(select: (state: SettingsState) => T): T => use(useAppStores().settings, select)
-export const useProgress = <T,>(select: (state: ProgressState) => T): T => use(useAppStores().progress, select)
-export const useWorkspace = <T,>(select: (state: WorkspaceState) => T): T => use(useLessonStores().workspace, select)
-export const useRun = <T,>(select: (state: RunState) => T): T => use(useLessonStores().run, select)
-export const useChecks = <T,>(select: (state: ChecksState) => T): T => use(useLessonStores().checks, select)
-export const useUi = <T,>(select: (state: UiState) => T): T => use(useLessonStores().ui, select)
+export const useWorkspace = <T,>(select: (state: WorkspaceState) => T): T =>
+  useStore(useLessonStores().workspace, select)
+export const useRun = <T,>(select: (state: RunState) => T): T => useStore(useLessonStores().run, select)
+export const useChecks = <T,>(select: (state: ChecksState) => T): T => useStore(useLessonStores().checks, select)
+export const useUi = <T,>(select: (state: UiState) => T): T => useStore(useLessonStores().ui, select)
 /** The number of checks before any has run: those of the lesson, or those that the project contains now. */
 export function useCheckCount(): number {
   const stores = useLessonStores()

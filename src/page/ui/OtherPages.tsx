@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react'
 import { Route, Switch } from 'wouter'
-import { useAppStores } from '../stores/index.ts'
+import { useAppStores } from '../stores/app-hooks.tsx'
 import { renewableLazy } from './design/renewable-lazy.tsx'
 import { LessonSkeleton } from './pages/LessonSkeleton.tsx'
 import { NotFound } from './pages/NotFound.tsx'

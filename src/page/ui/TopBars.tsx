@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useSyncExternalStore } from 'react'
 import { useRoute } from 'wouter'
 import { reportUpdate, siteUpdate, UPDATED } from '../../lib/site-update.ts'
-import { useAppStores } from '../stores/index.ts'
+import { useAppStores } from '../stores/app-hooks.tsx'
 import { computerBusy } from '../stores/computer-busy.ts'
 import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
 import { memoryShortage } from '../stores/persist/out-of-memory.ts'

@@ -1,4 +1,4 @@
-import type { AppStores } from '../../../src/page/stores/index.ts'
+import type { AppStores } from '../../../src/page/stores/stores.ts'
 import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
 import type { Button, Person, Place, Screen } from '../../page/simulation/browser.ts'
 

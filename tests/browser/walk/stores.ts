@@ -1,5 +1,5 @@
 import type { JSHandle } from '@playwright/test'
-import type { AppStores } from '../../../src/page/stores/index.ts'
+import type { AppStores } from '../../../src/page/stores/stores.ts'
 import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
 import type { Page } from '../test.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { fakeBrowser, lesson, settle, type FakeTab } from './fakes.ts'
 
 const open = async (tab: FakeTab) => {

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../../src/checks/explore/scenario.ts'
 import type { SwarmListener } from '../../../src/contract/runtime.ts'
 import type { Finding, SwarmRequest } from '../../../src/contract/swarm.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
 const FILES = { 'compose.yaml': 'services: {}\n', 'orders/main.py': 'app = 1\n' }

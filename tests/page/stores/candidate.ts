@@ -1,6 +1,6 @@
 import { SECOND } from '../../../src/lib/time.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { quiz } from '../../course/sitting/quiz.ts'
 import { fakeRuntime, type FakeRun } from '../ui/fake-runtime.ts'
 import { fakeBrowser, settle } from './fakes.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { noteDefence, notePractised } from '../../../src/page/stores/defence-results.ts'
-import type { LessonProgress } from '../../../src/page/stores/index.ts'
+import type { LessonProgress } from '../../../src/page/stores/ports.ts'
 import { readProgress, writeProgress } from '../../../src/page/stores/progress-file.ts'
 import { createProgress } from '../../../src/page/stores/progress.ts'
 

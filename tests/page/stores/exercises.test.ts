@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LessonStep } from '../../../src/contract/lesson-steps.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { followSteps } from '../../../src/page/stores/steps.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'

@@ -1,4 +1,5 @@
-import type { Draft, Project, ProjectStorage } from '../../../src/page/stores/index.ts'
+import type { Draft } from '../../../src/page/stores/persist/types.ts'
+import type { Project, ProjectStorage } from '../../../src/page/stores/playground/types.ts'
 import { toDraftId } from '../../../src/page/stores/playground/ids.ts'
 
 /** The playground's database, in memory. */

@@ -6,13 +6,11 @@ import type {
   FolderJournal,
   Journal,
   JournalContent,
-  LessonProgress,
-  StorePorts,
   TabChannel,
   TabMessage,
-  Timers,
   UnwrittenEdits,
-} from '../../../src/page/stores/index.ts'
+} from '../../../src/page/stores/persist/types.ts'
+import type { LessonProgress, StorePorts, Timers } from '../../../src/page/stores/ports.ts'
 import { createPatientStorage } from '../../../src/page/stores/persist/patient-storage.ts'
 import type { Version, VersionStorage } from '../../../src/page/stores/versions/types.ts'
 import * as runLinks from '../../../src/page/app/run-links.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { followLine, followMarkers, moveBreakpointsWithEdits, openLine } from '../../../src/page/stores/follow-line.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { findStopReason } from '../../../src/page/stores/stop-reason.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { checkResult, fakeRuntime, type Unnumbered } from '../ui/fake-runtime.ts'

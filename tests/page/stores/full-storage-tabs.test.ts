@@ -1,6 +1,7 @@
 import * as fakeIndexedDb from 'fake-indexeddb'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createStores, type TabChannel } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
+import type { TabChannel } from '../../../src/page/stores/persist/types.ts'
 import { openDatabase } from '../../../src/page/stores/persist/database.ts'
 import { createLocalJournal, createPassJournal } from '../../../src/page/stores/persist/local.ts'
 import { createPatientStorage, type RefusalMessage } from '../../../src/page/stores/persist/patient-storage.ts'

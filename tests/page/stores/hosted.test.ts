@@ -3,7 +3,7 @@ import type { LabEvent } from '../../../src/contract/events.ts'
 import type { JoinedRun, RunListener } from '../../../src/contract/runtime.ts'
 import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../../src/contract/run.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { fakeBrowser, lab } from './fakes.ts'
 
 const FILES = { 'compose.yaml': '', 'orders/main.py': 'first' }

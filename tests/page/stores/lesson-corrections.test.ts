@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { listLessonCorrections, createStores } from '../../../src/page/stores/index.ts'
+import { listLessonCorrections } from '../../../src/page/stores/lesson-corrections.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { mergeText } from '../../../src/page/stores/merge-text.ts'
 import { fakeBrowser, lesson, settle, type FakeBrowser } from './fakes.ts'
 

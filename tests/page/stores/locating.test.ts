@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import type { LocateRequest, Location } from '../../../src/contract/location.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
 

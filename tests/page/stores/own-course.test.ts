@@ -14,7 +14,7 @@ import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { listAwards, chooseAwardEdition, buildEvidence, isEarned } from '../../../src/page/stores/certificate/awards.ts'
 import { findClaimMismatch } from '../../../src/page/stores/certificate/claims.ts'
-import type { LessonProgress } from '../../../src/page/stores/index.ts'
+import type { LessonProgress } from '../../../src/page/stores/ports.ts'
 import { deriveSplitPasses } from '../../../src/page/stores/split-lesson-passes.ts'
 
 const RELEASED = JSON.parse(fs.readFileSync(path.join(ROOT, 'tests/surface/released/own-course.json'), 'utf8')) as {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { readLink } from '../../../src/contract/link-encoding.ts'
 import type { PackageInstaller } from '../../../src/contract/packages.ts'
-import { createStores, type LessonStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
+import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
 const LIST = 'orders/requirements.txt'

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { toFileBytes, getFileText } from '../../../src/contract/files.ts'
-import { createStores, type LessonProgress } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
+import type { LessonProgress } from '../../../src/page/stores/ports.ts'
 import { readProgress, writeProgress } from '../../../src/page/stores/progress-file.ts'
 import { buildRecordFiles } from '../../../src/page/stores/record-files.ts'
 import { backupText } from '../../../src/page/ui/backup/backup-text.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CourseReviews, Review } from '../../../src/contract/review.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { createDailyReview } from '../../../src/page/stores/review/daily-review.ts'
 import { gradeJudgement } from '../../../src/page/stores/review/grade.ts'
 import type { Grade, Item } from '../../../src/page/stores/review/history.ts'

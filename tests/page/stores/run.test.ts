@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckListener } from '../../../src/contract/runtime.ts'
-import { createStores, isStarting } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
+import { isStarting } from '../../../src/page/stores/run/state.ts'
 import { servicesTouchedBy } from '../../../src/lab/reload/affected-services.ts'
 import { checkResult, fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lab, lesson, settle } from './fakes.ts'

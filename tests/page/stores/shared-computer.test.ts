@@ -6,7 +6,7 @@ import { eraseStorage, sealOnErasure } from '../../../src/page/app/school/erase-
 import { shareSession } from '../../../src/page/app/school/share-session.ts'
 import { hasSharedSession, readSession, writeSession } from '../../../src/page/app/school/stored-session.ts'
 import { listUnsyncedWork } from '../../../src/page/app/school/unsynced-work.ts'
-import { createStores, type AppStores } from '../../../src/page/stores/index.ts'
+import { createStores, type AppStores } from '../../../src/page/stores/stores.ts'
 import { connectLazily } from '../../../src/page/stores/persist/connection.ts'
 import { createLocalJournal, createSolvedPuzzles, localSettings } from '../../../src/page/stores/persist/local.ts'
 import { sealStorageWhen } from '../../../src/page/stores/persist/storage.ts'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { applyJournalSteps, diffDrafts } from '../../../src/page/stores/persist/journal-steps.ts'
-import type { Draft, Step } from '../../../src/page/stores/index.ts'
+import type { Draft, Step } from '../../../src/page/stores/persist/types.ts'
 
 const path = fc.constantFrom('a.py', 'b.py', 'c/d.txt', '__proto__')
 const text = fc

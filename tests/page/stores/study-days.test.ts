@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { restoredText } from '../../../src/page/ui/backup/restored-text.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
 

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createStores, type TabMessage } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
+import type { TabMessage } from '../../../src/page/stores/persist/types.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
 const PATH = 'orders/main.py'

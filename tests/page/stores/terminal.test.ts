@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { buildImage } from '../../../src/lab/dockerfile/layers.ts'
 import { listRuleTestFailures } from '../../../src/lab/prometheus/unit-tests.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { requestOf } from './curl-request.ts'
 import { fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { SECOND } from '../../../src/lib/time.ts'
-import { createStores, type AppStores } from '../../../src/page/stores/index.ts'
+import { createStores, type AppStores } from '../../../src/page/stores/stores.ts'
 import { createDailyReview } from '../../../src/page/stores/review/daily-review.ts'
 import { nextLesson } from '../../../src/page/ui/course/next-lesson.ts'
 import { unfinishedOf } from '../../../src/page/stores/unfinished/unfinished.ts'

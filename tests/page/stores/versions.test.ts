@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { CheckResult } from '../../../src/contract/grade.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { MAX_VERSIONS } from '../../../src/page/stores/versions/merge.ts'
 import { fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson } from './fakes.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { escapeBidi } from '../../../src/lib/escape-bidi.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { listLessonCommands, type PageActions } from '../../../src/page/ui/lab-page/commands/commands.ts'
 import { toKeyBinding, typesCode } from '../../../src/page/ui/lab-page/commands/use-key-listener.ts'
 import { applyEditsNow } from '../../../src/page/ui/workbench/commands/run-commands.ts'

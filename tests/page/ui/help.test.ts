@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckSummary } from '../../../src/page/stores/index.ts'
+import type { CheckSummary } from '../../../src/page/stores/check-summary.ts'
 import { assistantText } from '../../../src/page/ui/help/assistant-text.ts'
 import { reportText, resolveReportTarget, type Report } from '../../../src/page/ui/help/report.ts'
 import { script } from '../../views/reducers/events.ts'

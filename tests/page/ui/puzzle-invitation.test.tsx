@@ -1,7 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Router } from 'wouter'
-import { AppStoresProvider, type AppStores } from '../../../src/page/stores/index.ts'
+import { AppStoresProvider } from '../../../src/page/stores/app-hooks.tsx'
+import type { AppStores } from '../../../src/page/stores/stores.ts'
 import { PuzzleInvitation } from '../../../src/page/ui/home/PuzzleInvitation.tsx'
 
 const render = (stores: object): string =>

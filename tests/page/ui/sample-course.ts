@@ -1,5 +1,5 @@
 import type { LessonCard } from '../../../src/contract/lesson.ts'
-import type { LessonProgress } from '../../../src/page/stores/index.ts'
+import type { LessonProgress } from '../../../src/page/stores/ports.ts'
 import { sampleLesson } from './sample-lesson.ts'
 
 const card = (id: string, part: number, order: number, more: Partial<LessonCard> = {}): LessonCard => ({

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
 import { lazyRuntime } from '../../../src/page/app/lazy-runtime.ts'
 import { SCENARIOS, type Scenario } from '../../../src/page/mocks/handlers.ts'
 import { createLocalRuntime } from '../../../src/runtime/local/index.ts'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { fakeBrowser, lesson } from '../stores/fakes.ts'
 
 const server = setupServer()

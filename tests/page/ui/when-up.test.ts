@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createStores } from '../../../src/page/stores/index.ts'
+import { createStores } from '../../../src/page/stores/stores.ts'
 import { whenUp } from '../../../src/page/ui/workbench/wait-for-service.ts'
 import { fakeBrowser, lesson, settle } from '../stores/fakes.ts'
 import { fakeRuntime } from './fake-runtime.ts'

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { chosenRuntime } from '../../../src/page/app/chosen-runtime.ts'
-import type { Fallback } from '../../../src/page/stores/index.ts'
+import type { Fallback } from '../../../src/page/stores/ports.ts'
 import { BOOT_STEPS, type BootStep } from '../../../src/runtime/webcontainer/boot.ts'
 import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
 import { PAIR, runRequest } from '../labs.ts'

@@ -1,7 +1,7 @@
 import { cards } from 'virtual:lessons'
 import type { ClassCard } from '../../../contract/school-lessons.ts'
 import { isRecord } from '../../../lib/is-record.ts'
-import { pageTimers } from '../../stores/index.ts'
+import { pageTimers } from '../../stores/app-hooks.tsx'
 import { tryWebStorage, readJson, writeJson } from '../../stores/persist/storage.ts'
 import { openClassCourse } from '../../stores/school/class-course.ts'
 import { createSchoolClient, type SchoolClient } from '../../stores/school/client.ts'

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../contract/lesson.ts'
-import type { StorePorts } from '../../stores/index.ts'
+import type { StorePorts } from '../../stores/ports.ts'
 import { loadDraft } from '../../stores/persist/autosave.ts'
 import type { Draft } from '../../stores/persist/types.ts'
 

@@ -1,7 +1,7 @@
 import { DRAFT_NOTE_FILE } from '../../../authoring/editing/draft.ts'
 import { computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
 import { pickImages } from '../../../course/lesson/images.ts'
-import type { StorePorts } from '../../stores/index.ts'
+import type { StorePorts } from '../../stores/ports.ts'
 import { mergeVersions } from '../../stores/versions/merge.ts'
 import type { Version } from '../../stores/versions/types.ts'
 import { isProved, type ProofState } from './proof.ts'

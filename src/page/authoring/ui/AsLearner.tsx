@@ -2,7 +2,7 @@ import { createContext, useCallback, useContext, useMemo, type ReactNode } from 
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
 import { asShared } from '../../../authoring/sharing/for-learners.ts'
 import { readUntrusted } from '../../../course/lesson/untrusted/read-folder.ts'
-import { AppStoresProvider } from '../../stores/index.ts'
+import { AppStoresProvider } from '../../stores/app-hooks.tsx'
 import { SchoolSlotsContext } from '../../ui/common/school-slots.ts'
 import { LessonHeader } from '../../ui/lab-page/LessonHeader.tsx'
 import LessonPage from '../../ui/pages/LessonPage.tsx'

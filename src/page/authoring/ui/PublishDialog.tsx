@@ -8,7 +8,7 @@ import { LESSON_ID, type LessonFolder } from '../../../contract/lesson-folder.ts
 import { formatProblem } from '../../../contract/usage-error.ts'
 import { shortName } from '../../../course/lesson/lesson-names.ts'
 import { readUntrusted } from '../../../course/lesson/untrusted/read-folder.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { SecretsChoice } from '../../ui/common/SecretList.tsx'
 import { Dialog } from '../../ui/design/Dialog.tsx'
 import { Button, InlineCode, plainToast } from '../../ui/design/index.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { isReminderDue } from '../../stores/backup/reminder.ts'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { Button } from '../design/Button.tsx'
 import { TopBar } from '../common/TopBar.tsx'
 import { useDownloadBackup, useReminder } from './use-backup.ts'

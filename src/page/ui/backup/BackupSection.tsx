@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { Button } from '../design/Button.tsx'
 import { backupText } from './backup-text.ts'
 import { restoredText } from './restored-text.ts'

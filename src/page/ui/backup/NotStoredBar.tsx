@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import { useStore } from 'zustand/react'
 import { createStore } from 'zustand/vanilla'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { TopBar } from '../common/TopBar.tsx'
 
 const NEVER = createStore(() => false)

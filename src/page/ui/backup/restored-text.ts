@@ -1,7 +1,6 @@
 import { plural } from '../../../lib/plural.ts'
-import type { SittingOutcome } from '../../stores/backup/types.ts'
+import type { SittingOutcome, RestoreResult } from '../../stores/backup/types.ts'
 import type { LessonCard } from '../../stores/contract.ts'
-import type { RestoreResult } from '../../stores/index.ts'
 
 const MAX_NAMED_ITEMS = 5
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import type { ReminderState } from '../../stores/backup/reminder.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { saveAs } from '../design/save-as.ts'
 import { MAX_BACKUP_MB } from './backup-text.ts'
 

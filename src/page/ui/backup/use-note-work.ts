@@ -1,5 +1,7 @@
 import { useEffect } from 'react'
-import { HOSTED_LESSON_ID, useAppStores, useLessonStores } from '../../stores/index.ts'
+import { HOSTED_LESSON_ID } from '../../stores/reserved-lesson-ids.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useLessonStores } from '../../stores/index.ts'
 
 /** A project that is younger than this (ms) was created for this visit. */
 const NEW_FOR = 60_000

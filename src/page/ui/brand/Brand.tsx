@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { classes } from '../design/classes.ts'
 import styles from './Brand.module.css'
 import { MARK } from './mark.ts'

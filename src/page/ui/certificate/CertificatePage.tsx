@@ -10,9 +10,9 @@ import {
   type Award,
 } from '../../stores/certificate/awards.ts'
 import type { Certificates } from '../../stores/certificate/open.ts'
-import { isComplete, useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { isComplete, aidOfNextPass } from '../../stores/progress.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/app-hooks.tsx'
 import { accountFor } from '../../stores/lesson-account.ts'
-import { aidOfNextPass } from '../../stores/progress.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
 import { NotFound } from '../pages/NotFound.tsx'

@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
 import { findUnmetRequirements, type Award } from '../../stores/certificate/awards.ts'
 import type { LessonCard } from '../../stores/contract.ts'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
 import styles from './certificate.module.css'
 

@@ -9,7 +9,7 @@ import { hasEvidence, readEvidenceLink } from '../../../course/certify/self-stud
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Certificates } from '../../stores/certificate/open.ts'
 import type { Verification } from '../../stores/certificate/verification.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
 import { useTitle } from '../common/use-title.ts'

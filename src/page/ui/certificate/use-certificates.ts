@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Certificates } from '../../stores/certificate/open.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 
 /** Null until they are loaded. If that fails, the error goes to the page's guard, which offers to reload. */
 export function useCertificates(): Certificates | null {

@@ -1,4 +1,4 @@
-import type { Timers } from '../../stores/index.ts'
+import type { Timers } from '../../stores/ports.ts'
 
 /** After this many ms without input, the page counts as unattended. */
 const UNATTENDED_AFTER = 30_000

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
-import { useSettings, type Theme } from '../../stores/index.ts'
+import { useSettings } from '../../stores/app-hooks.tsx'
+import type { Theme } from '../../stores/settings.ts'
 import { Monitor, Moon, Sun } from 'lucide-react'
 
 const systemDark = () => window.matchMedia('(prefers-color-scheme: dark)')

@@ -1,4 +1,4 @@
-import { useAppStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
 
 /**
  * [A17] Whether somebody grades this learner's work: always on a learning platform and in a school. Otherwise the

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 
 /** Sets the document's title to the name of the page and the course. '' stands for the course's own page. */
 export function useTitle(title: string): void {

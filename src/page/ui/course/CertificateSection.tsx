@@ -1,6 +1,7 @@
 import { Link } from 'wouter'
 import { listAwards, chooseAwardEdition } from '../../stores/certificate/awards.ts'
-import { finishedWith, isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { finishedWith, isComplete } from '../../stores/progress.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { waysToCertificate } from './next-lesson.ts'
 import { findShortCourse } from './short-course.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'

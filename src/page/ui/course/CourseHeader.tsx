@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Link, useRoute } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { Brand } from '../brand/Brand.tsx'
 import { ThemeButton } from '../common/ThemeButton.tsx'
 import { useFocusOnArrival } from '../common/use-focus-on-arrival.ts'

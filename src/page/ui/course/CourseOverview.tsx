@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useProgress } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import styles from './CourseOverview.module.css'
 import { LessonBar } from './LessonBar.tsx'
 import type { CoursePart } from './lesson-position.ts'

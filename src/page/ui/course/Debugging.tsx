@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import styles from './Debugging.module.css'
 
 const LESSON = '01-rest-apis/13-debugging'

@@ -1,5 +1,6 @@
 import type { LessonCard } from '../../stores/contract.ts'
-import { isComplete, useProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import styles from './LessonBar.module.css'
 
 /** A segment for each lesson: full once it is finished, half full once it is begun. Put the numbers beside it. */

@@ -1,4 +1,4 @@
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import styles from './PathChoice.module.css'
 import { listPaths } from './paths.ts'
 import { usePathName } from './use-path-name.ts'

@@ -1,5 +1,6 @@
 import { Link } from 'wouter'
-import { finishedWith, useAppStores, useProgress } from '../../stores/index.ts'
+import { finishedWith } from '../../stores/progress.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import type { CoursePart } from './lesson-position.ts'
 import { getPathEnd } from './next-lesson.ts'
 import { findShortCourse } from './short-course.ts'

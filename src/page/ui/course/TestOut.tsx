@@ -1,7 +1,8 @@
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
 import type { LessonCard } from '../../stores/contract.ts'
-import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { filterCoreLessons, listTestedOutLessons } from './next-lesson.ts'
 import { usePathName } from './use-path-name.ts'
 

@@ -1,6 +1,6 @@
 import { countText } from '../../../views/reducers/units.ts'
 import type { LessonCard } from '../../stores/contract.ts'
-import { useProgress } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import { groupByPart } from './lesson-position.ts'
 import { listTestedOutLessons } from './next-lesson.ts'
 import { usePathName } from './use-path-name.ts'

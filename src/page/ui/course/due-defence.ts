@@ -1,5 +1,5 @@
 import type { Lesson } from '../../stores/contract.ts'
-import type { LessonProgress } from '../../stores/index.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import type { NextDestination } from './next-lesson.ts'
 
 /** [DF18] A milestone ends with a defence, unless it was passed with the solution. Returns that, until the learner has finished one. */

@@ -1,6 +1,7 @@
 import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
-import { isComplete, type LessonProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import type { PathName } from '../../stores/settings.ts'
 import { isFollowedByReview, sortLessonCards, findLessonPosition, type LessonPosition } from './lesson-position.ts'

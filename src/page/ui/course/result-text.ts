@@ -1,5 +1,6 @@
 import type { LessonCard } from '../../stores/contract.ts'
-import { isComplete, type LessonProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { dateText } from './dates.ts'
 

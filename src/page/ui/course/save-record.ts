@@ -1,7 +1,7 @@
 import { zipSync } from 'fflate'
 import { toFileBytes } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import type { LessonProgress } from '../../stores/index.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import { buildRecordFiles } from '../../stores/record-files.ts'
 import { chooseSecrets } from '../common/choose-secrets.ts'
 import { saveAs } from '../design/save-as.ts'

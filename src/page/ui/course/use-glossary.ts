@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Glossary } from '../../stores/contract.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 
 const NOTHING: Glossary = { terms: [], openings: [], objectives: {} }
 

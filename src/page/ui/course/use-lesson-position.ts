@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import type { LessonPosition } from './lesson-position.ts'
 import { findPositionOnPath } from './next-lesson.ts'
 import { usePathName } from './use-path-name.ts'

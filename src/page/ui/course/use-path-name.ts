@@ -1,4 +1,4 @@
-import { useAppStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
 import type { PathName } from '../../stores/settings.ts'
 import { getPathName } from './path-name.ts'
 

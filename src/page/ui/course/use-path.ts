@@ -1,5 +1,5 @@
 import type { LessonCard } from '../../stores/contract.ts'
-import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/app-hooks.tsx'
 import type { PathName } from '../../stores/settings.ts'
 import { sortLessonCards } from './lesson-position.ts'
 import { getLearnerPath, nextLesson, summariseProgress, selectCountedLessons } from './next-lesson.ts'

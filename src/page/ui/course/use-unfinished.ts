@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useStore } from 'zustand/react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import type { IsAsked } from '../../stores/review/daily-review.ts'
 import { unfinishedOf, type UnfinishedState } from '../../stores/unfinished/unfinished.ts'
 

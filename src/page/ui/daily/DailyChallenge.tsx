@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useEffectEvent } from 'react'
 import { isInOtherTab } from '../../stores/defence/defence.ts'
 import type { OpenDefence } from '../../stores/defence/defences.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import type { Item } from '../../stores/review/history.ts'
 import { LessonLink } from '../review/LessonLink.tsx'
 import { Loaded } from '../review/Loaded.tsx'

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { plural } from '../../../lib/plural.ts'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import type { DailyReview } from '../../stores/review/daily-review.ts'
 import type { Grade, Item } from '../../stores/review/history.ts'
 import { MINUTES, type Plan } from '../../stores/review/schedule.ts'

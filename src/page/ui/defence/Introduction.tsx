@@ -1,5 +1,5 @@
 import { plural } from '../../../lib/plural.ts'
-import { useProgress } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import type { DefenceResult } from '../../stores/ports.ts'
 import { Button } from '../design/Button.tsx'
 import review from '../review/Review.module.css'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useLocation } from 'wouter'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { findNextDestination } from '../course/next-lesson.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { Button } from '../design/Button.tsx'

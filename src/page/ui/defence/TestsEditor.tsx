@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
-import { useSettings } from '../../stores/index.ts'
+import { useSettings } from '../../stores/app-hooks.tsx'
 import { useResolvedTheme } from '../common/theme.ts'
 import { indentOnEnter } from '../editor/indent-on-enter.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from '../editor/monaco.ts'

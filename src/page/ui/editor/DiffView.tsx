@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { useSettings } from '../../stores/index.ts'
+import { useSettings } from '../../stores/app-hooks.tsx'
 import { classes } from '../design/index.ts'
 import { useResolvedTheme } from '../common/theme.ts'
 import { detectLanguage } from './languages.ts'

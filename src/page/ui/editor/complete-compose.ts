@@ -1,4 +1,4 @@
-import type { ComposeWords } from '../../stores/index.ts'
+import type { ComposeWords } from '../../stores/ports.ts'
 import { composeSuggestions } from './compose-suggestions.ts'
 import { EDITOR_OPTIONS, monaco } from './monaco.ts'
 

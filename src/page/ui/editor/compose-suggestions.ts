@@ -1,4 +1,4 @@
-import type { ComposeWords } from '../../stores/index.ts'
+import type { ComposeWords } from '../../stores/ports.ts'
 
 const KEY = /^(?<indent>\s*)(?<item>-\s+)?(?<key>[^\s:#'"]+):(\s|$)/
 

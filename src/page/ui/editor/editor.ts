@@ -1,13 +1,8 @@
 import { getFileText as textAt } from '../../../contract/files.ts'
 import { withoutBom } from '../../../lib/without-bom.ts'
-import {
-  canEdit,
-  FOLDER_LINK_ID,
-  HOSTED_LESSON_ID,
-  type ComposeWords,
-  type LessonStores,
-  type Marker,
-} from '../../stores/index.ts'
+import { canEdit, type LessonStores, type Marker } from '../../stores/index.ts'
+import { FOLDER_LINK_ID, HOSTED_LESSON_ID } from '../../stores/reserved-lesson-ids.ts'
+import type { ComposeWords } from '../../stores/ports.ts'
 import { editorActions } from './actions.ts'
 import { completeCompose } from './complete-compose.ts'
 import { createFailureMarks, type FailureMark } from './failure-marks.ts'

@@ -1,7 +1,7 @@
 import { failureText } from '../../../contract/failure-text.ts'
 import type { LabEvent, Lesson } from '../../stores/contract.ts'
 import { isSameContent, getFileText, type Files } from '../../../contract/files.ts'
-import type { CheckSummary } from '../../stores/index.ts'
+import type { CheckSummary } from '../../stores/check-summary.ts'
 import { clockText, describeEvent } from '../../../views/reducers/index.ts'
 import { truncateAtLine, toCodeFence } from './excerpt.ts'
 

@@ -1,4 +1,5 @@
-import { logKey, type CheckSummary, type LessonStores } from '../../stores/index.ts'
+import { logKey, type LessonStores } from '../../stores/index.ts'
+import type { CheckSummary } from '../../stores/check-summary.ts'
 import { publishedOf } from '../../stores/lesson-stores.ts'
 import { textWithoutSecrets } from '../../stores/secrets/files.ts'
 import { saveAs, toast } from '../design/index.ts'

@@ -1,4 +1,4 @@
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { useSchoolSlots } from '../common/school-slots.ts'
 import { goToHeading } from '../course/headings.ts'
 import { standingText, summariseProgress } from '../course/next-lesson.ts'

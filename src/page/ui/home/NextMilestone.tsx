@@ -1,4 +1,4 @@
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { countText } from '../../../views/reducers/units.ts'
 import { LessonBar } from '../course/LessonBar.tsx'
 import { lengthText, summariseProgress } from '../course/next-lesson.ts'

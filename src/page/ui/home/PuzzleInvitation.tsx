@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import styles from './PuzzleInvitation.module.css'
 
 /** [RV9] Leads to the puzzles from another page, if the site has any. */

@@ -1,4 +1,4 @@
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { toLocalDay } from '../../stores/study-days.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { dateText } from '../course/dates.ts'

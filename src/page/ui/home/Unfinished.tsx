@@ -1,5 +1,6 @@
 import { Suspense } from 'react'
-import { useProgress, isComplete } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
+import { isComplete } from '../../stores/progress.ts'
 import { useNextLesson } from '../course/use-path.ts'
 import { useUnfinished } from '../course/use-unfinished.ts'
 import { lazyPart } from '../design/lazy.tsx'

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import type { UnfinishedState } from '../../stores/unfinished/unfinished.ts'
 import { sittingText } from '../course/sitting-text.ts'
 import styles from './UnfinishedList.module.css'

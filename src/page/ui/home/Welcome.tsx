@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { useSchoolSlots } from '../common/school-slots.ts'
 import { lengthText, summariseProgress } from '../course/next-lesson.ts'
 import { listPaths } from '../course/paths.ts'

@@ -1,5 +1,6 @@
 import type { LessonCard } from '../../stores/contract.ts'
-import { isComplete, type LessonProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import { filterCoreLessons, getLearnerPath } from '../course/next-lesson.ts'
 
 /** [D29] Whether the course has an incident of the day, and the learner knows the core of the parts before it. */

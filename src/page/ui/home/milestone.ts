@@ -1,5 +1,6 @@
 import type { LessonCard } from '../../stores/contract.ts'
-import { isComplete, type LessonProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import type { PathName } from '../../stores/settings.ts'
 import { getLearnerPath } from '../course/next-lesson.ts'
 import { findPathAfter } from '../course/paths.ts'

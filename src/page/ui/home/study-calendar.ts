@@ -1,4 +1,4 @@
-import type { LessonProgress } from '../../stores/index.ts'
+import type { LessonProgress } from '../../stores/ports.ts'
 import { groupReviewAttempts } from '../../stores/review/history.ts'
 import { toLocalDay } from '../../stores/study-days.ts'
 

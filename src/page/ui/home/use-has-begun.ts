@@ -1,4 +1,4 @@
-import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/app-hooks.tsx'
 import { hasChosenPath } from '../../stores/settings.ts'
 import { useUnfinished } from '../course/use-unfinished.ts'
 

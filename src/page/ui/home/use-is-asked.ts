@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import type { IsAsked } from '../../stores/review/daily-review.ts'
 
 /** Every page plans the review with this, so that all of them count the same items. */

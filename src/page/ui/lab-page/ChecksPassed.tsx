@@ -1,13 +1,7 @@
-import {
-  checksUnderWay,
-  passedEarlier,
-  summariseChecks,
-  useCheckCount,
-  useChecks,
-  useLesson,
-  useProgress,
-  useWorkspace,
-} from '../../stores/index.ts'
+import { checksUnderWay, summariseChecks } from '../../stores/check-summary.ts'
+import { passedEarlier } from '../../stores/passed-earlier.ts'
+import { useCheckCount, useChecks, useLesson, useWorkspace } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import { countPassedChecks } from '../../stores/passed-steps.ts'
 import styles from '../workbench/Header.module.css'
 

@@ -1,5 +1,5 @@
 import { LayoutDashboard } from 'lucide-react'
-import { useSettings } from '../../stores/index.ts'
+import { useSettings } from '../../stores/app-hooks.tsx'
 import { Button, Tooltip } from '../design/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { useIsOwnLesson, useIsShown } from '../workbench/introduced-controls.ts'

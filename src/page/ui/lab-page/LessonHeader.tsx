@@ -1,6 +1,7 @@
 import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
 import { Suspense } from 'react'
-import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useLesson, useLessonStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { IconButton } from '../design/index.ts'

@@ -1,5 +1,6 @@
 import { Suspense } from 'react'
-import { FOLDER_LINK_ID, useLesson, useLessonStores, type Sheet } from '../../stores/index.ts'
+import { FOLDER_LINK_ID } from '../../stores/reserved-lesson-ids.ts'
+import { useLesson, useLessonStores, type Sheet } from '../../stores/index.ts'
 import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
 import { SittingPane } from '../sitting/lazy-sitting.ts'
 import { useSchoolSlots } from '../common/school-slots.ts'

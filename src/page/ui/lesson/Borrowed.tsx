@@ -1,4 +1,5 @@
-import { useAppStores, useLesson, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
+import { useLesson } from '../../stores/index.ts'
 import { Button } from '../design/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 

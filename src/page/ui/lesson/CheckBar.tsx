@@ -1,10 +1,8 @@
 import { Suspense } from 'react'
 import { filterUndecided } from '../../../contract/check-outcome.ts'
+import { describeEarlyFailures, summariseChecks } from '../../stores/check-summary.ts'
 import {
-  describeEarlyFailures,
   isOwnProject,
-  summariseChecks,
-  HOSTED_LESSON_ID,
   useCheckCount,
   useChecks,
   useLesson,
@@ -14,6 +12,7 @@ import {
   isLive,
   type Sheet,
 } from '../../stores/index.ts'
+import { HOSTED_LESSON_ID } from '../../stores/reserved-lesson-ids.ts'
 import { afterIdleWork } from '../common/idle.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { placeText } from '../course/lesson-position.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import styles from '../workbench/Header.module.css'
 
 /** A name that is cut to "4…" says nothing, so its room goes to the lesson's title. */

@@ -1,5 +1,6 @@
 import { useState } from 'react'
-import { canEdit, useAppStores, useLessonStores, useWorkspace } from '../../stores/index.ts'
+import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { areFilesEqual, beginWith, type StartingPoint, type StartingPoints } from '../../stores/milestones.ts'
 import { startOver } from '../../stores/start-over.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'

@@ -2,15 +2,9 @@ import { Check, X } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { hasOwnPython } from '../../stores/defence/own-code.ts'
-import {
-  summariseChecks,
-  useChecks,
-  useLesson,
-  useLessonStores,
-  useProgress,
-  useAppStores,
-  useUi,
-} from '../../stores/index.ts'
+import { summariseChecks } from '../../stores/check-summary.ts'
+import { useChecks, useLesson, useLessonStores, useUi } from '../../stores/index.ts'
+import { useProgress, useAppStores } from '../../stores/app-hooks.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { findDueDefence } from '../course/due-defence.ts'
 import { findNextDestination } from '../course/next-lesson.ts'

@@ -1,5 +1,6 @@
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
-import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useLesson, useLessonStores } from '../../stores/index.ts'
 import { replayEarlyClick } from './early-clicks.ts'
 import { findArmedFaultId, useArmedFaults } from '../workbench/active-faults.ts'
 import { rememberAnswers } from './answers.ts'

@@ -1,4 +1,5 @@
-import { useLesson, useProgress } from '../../stores/index.ts'
+import { useLesson } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import { useSchoolSlots } from '../common/school-slots.ts'
 import { sittingText } from '../course/sitting-text.ts'
 import { useUnfinished, useWatchUnfinished } from '../course/use-unfinished.ts'

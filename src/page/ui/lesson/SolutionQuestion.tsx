@@ -1,4 +1,5 @@
-import { useAppStores, useLessonStores, useUi } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useLessonStores, useUi } from '../../stores/index.ts'
 import { confirmSolution, declineSolution } from '../../stores/solution-question.ts'
 import type { SolutionUse } from '../../stores/ui.ts'
 import { Dialog } from '../design/Dialog.tsx'

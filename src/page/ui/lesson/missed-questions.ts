@@ -1,6 +1,6 @@
 import { crc32 } from '../../../lib/crc32.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import type { AppStores } from '../../stores/index.ts'
+import type { AppStores } from '../../stores/stores.ts'
 import { recordAttempt } from '../../stores/review/history.ts'
 
 const QUESTION = '.callout-question'

@@ -1,5 +1,6 @@
 import { readmeRequest } from '../../../contract/readme-request.ts'
-import { countPastEvents, PANELS, pastMoment, isLive, type LessonStores, type PanelId } from '../../stores/index.ts'
+import { countPastEvents, pastMoment, isLive, type LessonStores } from '../../stores/index.ts'
+import { PANELS, type PanelId } from '../../stores/contract.ts'
 import { goToHeading } from '../course/headings.ts'
 import { plainToast, toast } from '../design/index.ts'
 import { findArmedFaultId, listArmedFaults } from '../workbench/active-faults.ts'

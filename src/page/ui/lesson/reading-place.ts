@@ -1,5 +1,5 @@
 import { useCallback, useLayoutEffect, useRef, type FormEvent } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { scrollToPosition, getReadingPosition } from './scroll-position.ts'
 import { showTabs } from './tabs.ts'
 

@@ -1,4 +1,5 @@
-import { useLesson, useProgress } from '../../stores/index.ts'
+import { useLesson } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 
 const NONE: readonly string[] = []
 

@@ -1,4 +1,7 @@
-import { hasPassed, passedEarlier, useChecks, useLessonStores, useProgress, useWorkspace } from '../../stores/index.ts'
+import { hasPassed } from '../../stores/progress.ts'
+import { passedEarlier } from '../../stores/passed-earlier.ts'
+import { useChecks, useLessonStores, useWorkspace } from '../../stores/index.ts'
+import { useProgress } from '../../stores/app-hooks.tsx'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
 
 /** Whether this is a lesson of the course, and all its checks have passed on the present files. */

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
 import { getFileText } from '../../../contract/files.ts'
 import type { ProseSection } from '../../../contract/lesson.ts'
-import { useAppStores, useWorkspace } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useWorkspace } from '../../stores/index.ts'
 
 /** Returns the workspace's README.md as safe HTML, and follows its edits. */
 export function useReadme(): readonly ProseSection[] {

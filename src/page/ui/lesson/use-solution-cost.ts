@@ -1,4 +1,5 @@
-import { useAppStores, useLessonStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
+import { useLessonStores } from '../../stores/index.ts'
 import { describeSolutionCost } from '../../stores/solution-question.ts'
 
 export function useSolutionCost(): string {

@@ -1,5 +1,7 @@
 import { useEffect, useRef, type RefObject } from 'react'
-import { isComplete, useAppStores, useLessonStores, useProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
+import { useLessonStores } from '../../stores/index.ts'
 import type { StepClock } from '../../stores/school/step-clock.ts'
 
 const SIGNS_OF_LIFE = ['keydown', 'pointerdown', 'wheel']

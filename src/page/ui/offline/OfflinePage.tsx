@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand/react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { cancelDownload, download, downloads, removeDownloads, type Overview } from '../../stores/offline/downloads.ts'
 import { describeStorage, type StorageRisk } from '../../stores/persist/durability.ts'
 import { useTitle } from '../common/use-title.ts'

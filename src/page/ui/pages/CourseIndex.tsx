@@ -1,7 +1,7 @@
 import { Siren } from 'lucide-react'
 import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
-import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { nextTask } from '../common/idle.ts'
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'

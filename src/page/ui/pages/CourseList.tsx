@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/app-hooks.tsx'
 import { Debugging } from '../course/Debugging.tsx'
 import { summariseProgress, standingText, waysToCertificate } from '../course/next-lesson.ts'
 import { groupByPart, type CoursePart } from '../course/lesson-position.ts'

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react'
 import { useLocation } from 'wouter'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { parseHeadingId } from '../early/use-heading-of-address.ts'
 import { endEarlyText, isEarlyTextShown, showEarlyText } from '../early/early-text.ts'
 import { useTitle } from '../common/use-title.ts'

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import type { GlossaryTerm } from '../../stores/contract.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { useGlossary } from '../course/use-glossary.ts'
 import { useHeadingOfAddress } from '../early/use-heading-of-address.ts'

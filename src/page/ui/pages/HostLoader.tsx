@@ -1,5 +1,5 @@
 import { ServerOff } from 'lucide-react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { InlineCode } from '../design/InlineCode.tsx'
 import { Button } from '../design/Button.tsx'
 import { Message } from './Message.tsx'

@@ -1,5 +1,5 @@
 import { ServerCog } from 'lucide-react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { Button } from '../design/Button.tsx'
 import { leaveHost } from '../places/leave-host.ts'
 import { Message } from './Message.tsx'

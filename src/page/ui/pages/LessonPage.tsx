@@ -1,5 +1,6 @@
 import { Suspense, useEffect, type ReactNode } from 'react'
-import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
+import { pageTimers } from '../../stores/app-hooks.tsx'
+import { useLesson, useLessonStores } from '../../stores/index.ts'
 import { watchAttention } from '../common/detect-unattended.ts'
 import { useNoteWork } from '../backup/use-note-work.ts'
 import { LessonCommands } from '../lab-page/commands/LessonCommands.tsx'

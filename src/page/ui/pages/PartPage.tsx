@@ -1,6 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { Link } from 'wouter'
-import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { isComplete } from '../../stores/progress.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonRow } from '../course/LessonRow.tsx'
 import { summariseProgress, standingText, selectCountedLessons } from '../course/next-lesson.ts'

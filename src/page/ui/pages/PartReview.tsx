@@ -1,6 +1,7 @@
 import { Link } from 'wouter'
 import type { LessonCard } from '../../stores/contract.ts'
-import { finishedWith, isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { finishedWith, isComplete } from '../../stores/progress.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import cta from '../course/MainLink.module.css'
 import { listTestedOutLessons, SHORT_COURSE } from '../course/next-lesson.ts'

@@ -1,17 +1,8 @@
 import { Suspense, useEffect, useState, type ComponentType } from 'react'
 import { isBroker, getServerSystem } from '../../../contract/lab.ts'
-import {
-  getLayoutLab,
-  PANELS,
-  PANEL_TITLES,
-  summariseChecks,
-  useChecks,
-  useLessonStores,
-  useRun,
-  useUi,
-  useViewedLogHas,
-  type PanelId,
-} from '../../stores/index.ts'
+import { getLayoutLab, useChecks, useLessonStores, useRun, useUi, useViewedLogHas } from '../../stores/index.ts'
+import { PANELS, PANEL_TITLES, type PanelId } from '../../stores/contract.ts'
+import { summariseChecks } from '../../stores/check-summary.ts'
 import { faults, functions, hasBus, hasDatabase, modelRuns } from '../../../views/reducers/index.ts'
 import { bufferTyping } from '../common/early-input.ts'
 import { Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '../design/index.ts'

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { Button } from '../design/index.ts'
 import { copyCode } from '../common/copy-code.ts'
 import { buildHostCommand } from './address.ts'

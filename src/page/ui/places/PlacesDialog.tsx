@@ -1,5 +1,6 @@
 import { useId, useState, type ReactNode } from 'react'
-import { useAppStores, useLessonStores, useRun, type RuntimeChoice } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useLessonStores, useRun, type RuntimeChoice } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, InlineCode, plainToast } from '../design/index.ts'
 import { SelfTestLink } from '../self-test/SelfTestLink.tsx'

@@ -1,4 +1,5 @@
-import { resolveRuntimeChoice, useAppStores, useLesson, useSettings, type RuntimeChoice } from '../../stores/index.ts'
+import { resolveRuntimeChoice, useLesson, type RuntimeChoice } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
 
 /** Returns where the next lab will run. A page whose address names a host always uses it. */
 export function usePlace(): RuntimeChoice {

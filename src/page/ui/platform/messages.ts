@@ -1,5 +1,5 @@
 import type { LessonCard } from '../../stores/contract.ts'
-import type { PlatformState } from '../../stores/index.ts'
+import type { PlatformState } from '../../stores/learning-platform.ts'
 
 export interface Message {
   isWarning: boolean

@@ -1,7 +1,7 @@
 import { FolderX } from 'lucide-react'
 import { useCallback } from 'react'
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { Button } from '../design/Button.tsx'
 import { Message } from '../pages/Message.tsx'
 import { Opened } from '../pages/Opened.tsx'

@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react'
 import { useStore } from 'zustand/react'
-import { useLessonStores, type OpenProject } from '../../stores/index.ts'
+import { useLessonStores } from '../../stores/index.ts'
+import type { OpenProject } from '../../stores/playground/types.ts'
 import { ProjectChecks } from '../breaks/ProjectChecks.tsx'
 import { Sections } from '../lesson/LessonText.tsx'
 import { OpeningHeading } from '../lesson/OpeningHeading.tsx'

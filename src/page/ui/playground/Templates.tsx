@@ -1,7 +1,8 @@
 import { ArrowRight, Plus } from 'lucide-react'
 import { Fragment, useId, useRef } from 'react'
 import type { AddKind, TemplateId } from '../../../contract/scaffold.ts'
-import { useAppStores, type NewProject } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import type { NewProject } from '../../stores/playground/types.ts'
 import { KINDS } from './add/kinds.ts'
 import styles from './Templates.module.css'
 

@@ -1,5 +1,6 @@
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import type { AppStores, LessonStores } from '../../stores/index.ts'
+import type { AppStores } from '../../stores/stores.ts'
+import type { LessonStores } from '../../stores/index.ts'
 import { copyAsProject } from '../../stores/playground/copy.ts'
 import { stashForkedRun } from '../../stores/playground/forked-run.ts'
 import { toast } from '../design/index.ts'

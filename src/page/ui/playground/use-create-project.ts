@@ -1,6 +1,7 @@
 import { useLocation } from 'wouter'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import { useAppStores, type NewProject } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import type { NewProject } from '../../stores/playground/types.ts'
 import { toast } from '../design/index.ts'
 
 /**

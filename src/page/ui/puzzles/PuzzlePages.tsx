@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import type { Puzzles } from '../../stores/review/puzzles.ts'
 import { NotFound } from '../pages/NotFound.tsx'
 import { Loaded } from '../review/Loaded.tsx'

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 
 export function LessonLink({ id }: { id: string }) {
   const { cards } = useAppStores()

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { Route, Switch, useLocation } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { LessonSkeleton } from '../pages/LessonSkeleton.tsx'
 import { NotFound } from '../pages/NotFound.tsx'
 import { DeletedAccountsPage } from './account/DeletedAccountsPage.tsx'

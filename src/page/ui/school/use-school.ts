@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useStore } from 'zustand/react'
 import type { Account } from '../../../contract/school.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import { getCurrentClass, type SchoolClient } from '../../stores/school/client.ts'
 
 /** Only for components that appear in a school. */

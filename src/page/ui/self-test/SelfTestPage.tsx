@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand/react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import type { SelfTest } from '../../stores/self-test.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button, NOT_LOADED } from '../design/index.ts'

@@ -1,6 +1,7 @@
 import { Suspense, useState } from 'react'
 import { Link } from 'wouter'
-import { useAppStores, useLesson } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
+import { useLesson } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
 import bar from '../lesson/CheckBar.module.css'

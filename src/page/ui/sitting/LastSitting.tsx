@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/app-hooks.tsx'
 import type { FinishedSitting } from '../../stores/sitting/saved-sitting.ts'
 import type { Seat } from '../../stores/sitting/open.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'

@@ -1,5 +1,6 @@
 import { Suspense, useState } from 'react'
-import { hasFailed, useChecks, useLessonStores, useUi, useWorkspace } from '../../stores/index.ts'
+import { hasFailed } from '../../stores/check-summary.ts'
+import { useChecks, useLessonStores, useUi, useWorkspace } from '../../stores/index.ts'
 import type { EditorHandle } from '../editor/editor.ts'
 import { CodeEditor } from '../editor/CodeEditor.tsx'
 import { SidebarButtons, WithSidebar } from './files/Sidebar.tsx'

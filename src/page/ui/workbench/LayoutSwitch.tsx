@@ -1,5 +1,6 @@
 import { Pin } from 'lucide-react'
-import { useAppStores, useLessonStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
+import { useLessonStores } from '../../stores/index.ts'
 import { IconButton, Tooltip } from '../design/index.ts'
 import { anchorOf, useIsShown } from './introduced-controls.ts'
 import { chooseLayout, releaseLayout, useLayout } from './layout-mode.ts'

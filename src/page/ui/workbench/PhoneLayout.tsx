@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useRef } from 'react'
 import { BookOpen, Code, Network, Play, Square } from 'lucide-react'
+import { HOSTED_LESSON_ID } from '../../stores/reserved-lesson-ids.ts'
 import {
-  HOSTED_LESSON_ID,
   useLessonStores,
   useRun,
   useStarting,

@@ -1,4 +1,5 @@
-import { useAppStores, useLessonStores, useProgress, useWorkspace, type LessonStores } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/app-hooks.tsx'
+import { useLessonStores, useWorkspace, type LessonStores } from '../../stores/index.ts'
 import { needsFreshStart, startOver } from '../../stores/start-over.ts'
 import { keepReplaced } from '../../stores/versions/keep-replaced.ts'
 import { Dialog } from '../design/Dialog.tsx'

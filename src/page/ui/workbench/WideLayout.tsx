@@ -1,4 +1,5 @@
-import { useAppStores, useLessonStores, useSettings, useUi } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
+import { useLessonStores, useUi } from '../../stores/index.ts'
 import { useMediaQuery } from '../common/use-media-query.ts'
 import { EditorPane } from './EditorPane.tsx'
 import { useIsShown } from './introduced-controls.ts'

@@ -1,4 +1,4 @@
-import type { BlockedReload } from '../../stores/index.ts'
+import type { BlockedReload } from '../../../lab/reload/reload-plan.ts'
 
 /**
  * Returns "orders runs your last working version until line 12 is complete". Adds the file's name if another file is

@@ -1,7 +1,8 @@
 import type { LessonCard } from '../../../contract/lesson.ts'
 import type { PanelId } from '../../../contract/panels.ts'
 import type { AdvancedControl } from '../../../contract/workbench.ts'
-import { useAppStores, useLesson, useLessonStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
+import { useLesson, useLessonStores } from '../../stores/index.ts'
 
 /** What a beginner's page leaves out at first. `lab` is the map with the Requests panel. */
 export type Control =

@@ -1,6 +1,8 @@
 import type { Lesson } from '../../../contract/lesson.ts'
 import type { Layout } from '../../../contract/workbench.ts'
-import { useLesson, useSettings, useUi, type AppStores, type LessonStores } from '../../stores/index.ts'
+import { useLesson, useUi, type LessonStores } from '../../stores/index.ts'
+import { useSettings } from '../../stores/app-hooks.tsx'
+import type { AppStores } from '../../stores/stores.ts'
 
 type App = Pick<AppStores, 'settings'>
 

@@ -1,4 +1,4 @@
-import type { Settings } from '../../stores/index.ts'
+import type { Settings } from '../../stores/settings.ts'
 
 /** From this width, there is room for the text, the code and the lab side by side. */
 export const MONITOR_MEDIA_QUERY = '(min-width: 1800px)'

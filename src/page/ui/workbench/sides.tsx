@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useAppStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
 import { FoldablePane } from './FoldablePane.tsx'
 import { BOUNDARIES, chosenShare, type Boundary } from './layout.ts'
 import type { Side } from './Split.tsx'

@@ -1,5 +1,6 @@
 import { useState } from 'react'
-import { hasFailed, useChecks, useUi } from '../../stores/index.ts'
+import { hasFailed } from '../../stores/check-summary.ts'
+import { useChecks, useUi } from '../../stores/index.ts'
 
 /**
  * [U82] Whether the Checks panel shows a failure, and so takes the room of the map, which shows nothing of a check.

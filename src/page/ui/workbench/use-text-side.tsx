@@ -1,5 +1,6 @@
 import { useCallback, useEffect } from 'react'
-import { useAppStores, useLessonStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/app-hooks.tsx'
+import { useLessonStores } from '../../stores/index.ts'
 import { FoldablePane } from './FoldablePane.tsx'
 import { isTextFolded, RAIL_WIDTH } from './layout.ts'
 import { Guarded } from '../design/Guarded.tsx'

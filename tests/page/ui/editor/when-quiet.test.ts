@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
-import type { LessonStores } from '../../../../src/page/stores/index.ts'
+import type { LessonStores } from '../../../../src/page/stores/lesson-stores.ts'
 import { whenQuiet, yieldingToCheck } from '../../../../src/page/ui/editor/python/when-idle.ts'
 
 let idle: (() => void)[] = []

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { summariseChecks } from '../../../../src/page/stores/index.ts'
+import { summariseChecks } from '../../../../src/page/stores/check-summary.ts'
 import { groupFailuresByReason } from '../../../../src/page/ui/panels/checks/group-failures.ts'
 import { findCodeReferences } from '../../../../src/page/ui/panels/parts/code-references.ts'
 import { checkResult } from '../fake-runtime.ts'

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { navigationCommands } from './course-commands.ts'
 import { discardTyping, bufferTyping } from '../../common/early-input.ts'
 import { lazyDialog } from '../../design/lazy.tsx'

@@ -1,4 +1,5 @@
-import type { AppStores, LessonStores } from '../../../stores/index.ts'
+import type { AppStores } from '../../../stores/stores.ts'
+import type { LessonStores } from '../../../stores/index.ts'
 import { groupByPart } from '../lesson-position.ts'
 import { findPositionOnPath } from '../next-lesson.ts'
 import { getPathName } from '../path-name.ts'

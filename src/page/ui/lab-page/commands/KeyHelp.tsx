@@ -1,4 +1,4 @@
-import { useSettings } from '../../../stores/index.ts'
+import { useSettings } from '../../../stores/app-hooks.tsx'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Kbd } from '../../design/index.ts'
 import type { Command } from './commands.ts'

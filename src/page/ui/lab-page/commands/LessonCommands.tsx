@@ -1,6 +1,7 @@
 import { Suspense, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
-import { useAppStores, useLessonStores, useUi } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
+import { useLessonStores, useUi } from '../../../stores/index.ts'
 import { askAboutSolution, declineSolution } from '../../../stores/solution-question.ts'
 import { plainToast, reportNotLoaded, closeActionToasts } from '../../design/index.ts'
 import { FloatingFailure } from '../../design/Failure.tsx'

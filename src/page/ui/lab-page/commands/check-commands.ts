@@ -1,4 +1,7 @@
-import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../../stores/index.ts'
+import { hasPassed } from '../../../stores/progress.ts'
+import { passedEarlier } from '../../../stores/passed-earlier.ts'
+import type { AppStores } from '../../../stores/stores.ts'
+import type { LessonStores } from '../../../stores/index.ts'
 import { findDueDefence } from '../../course/due-defence.ts'
 import { findNextDestination } from '../../course/next-lesson.ts'
 import { getPathName } from '../../course/path-name.ts'

@@ -1,19 +1,9 @@
 import { isBroker } from '../../../../contract/lab.ts'
 import { clockText } from '../../../../views/reducers/index.ts'
 import { countEdited } from '../../workbench/count-edited.ts'
-import {
-  canEdit,
-  canShare,
-  isOwnProject,
-  PANELS,
-  PANEL_KEYS,
-  PANEL_TITLES,
-  isLive,
-  type AppStores,
-  type LessonStores,
-  type PanelId,
-  type RunState,
-} from '../../../stores/index.ts'
+import { canEdit, canShare, isOwnProject, isLive, type LessonStores, type RunState } from '../../../stores/index.ts'
+import { PANELS, PANEL_KEYS, PANEL_TITLES, type PanelId } from '../../../stores/contract.ts'
+import type { AppStores } from '../../../stores/stores.ts'
 import { stepToEvent } from '../../workbench/time/next-event.ts'
 import { editorActions } from '../../editor/actions.ts'
 import { sidebarCommands } from '../../workbench/files/sidebar-commands.ts'

@@ -1,5 +1,6 @@
 import { findCurrentFailure, findNextHelp, getChosenCheck } from '../../../stores/help-steps.ts'
-import { isOwnProject, type AppStores, type LessonStores } from '../../../stores/index.ts'
+import { isOwnProject, type LessonStores } from '../../../stores/index.ts'
+import type { AppStores } from '../../../stores/stores.ts'
 import { NOT_LOADED } from '../../design/index.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useState } from 'react'
-import { useAppStores, useChecks, useLessonStores, useUi, type Sheet } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
+import { useChecks, useLessonStores, useUi, type Sheet } from '../../../stores/index.ts'
 import { useIsPhone, useIsTablet } from '../../common/use-media-query.ts'
 import { anchorOf, useIsShown, type Control } from '../../workbench/introduced-controls.ts'
 import { PANE_ATTRIBUTE } from '../../workbench/panes.ts'

@@ -1,4 +1,5 @@
-import { isLive, type AppStores, type LessonStores } from '../../../stores/index.ts'
+import { isLive, type LessonStores } from '../../../stores/index.ts'
+import type { AppStores } from '../../../stores/stores.ts'
 import { isLargeProject } from '../../workbench/files/sidebar-view.ts'
 import type { Control } from '../../workbench/introduced-controls.ts'
 import { getLayout } from '../../workbench/layout-mode.ts'

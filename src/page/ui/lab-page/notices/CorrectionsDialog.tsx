@@ -1,5 +1,6 @@
 import { useState } from 'react'
-import { listLessonCorrections, useLessonStores, useWorkspace, type Correction } from '../../../stores/index.ts'
+import { listLessonCorrections, type Correction } from '../../../stores/lesson-corrections.ts'
+import { useLessonStores, useWorkspace } from '../../../stores/index.ts'
 import { offerUndo } from '../../workbench/commands/undo.ts'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Button, Tabs, plainToast } from '../../design/index.ts'

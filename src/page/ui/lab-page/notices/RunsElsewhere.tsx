@@ -1,4 +1,5 @@
-import { useAppStores, useLessonStores, useRun } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
+import { useLessonStores, useRun } from '../../../stores/index.ts'
 import { Button, InlineCode } from '../../design/index.ts'
 import { placeText } from '../../places/use-place.ts'
 import { SelfTestLink } from '../../self-test/SelfTestLink.tsx'

@@ -1,6 +1,7 @@
 import { Suspense, useState } from 'react'
 import { computeFileEdits } from '../../../../contract/files.ts'
-import { HOSTED_LESSON_ID, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
+import { HOSTED_LESSON_ID } from '../../../stores/reserved-lesson-ids.ts'
+import { useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
 import { Button, classes, InlineCode } from '../../design/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Notice } from '../../workbench/Notice.tsx'

@@ -3,14 +3,8 @@ import type { ReactNode } from 'react'
 import { isFailure, isProvedFailure } from '../../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
-import {
-  isOwnProject,
-  logKey,
-  useChecks,
-  useLessonStores,
-  type CheckSummary,
-  type CheckUnderWay,
-} from '../../../stores/index.ts'
+import { isOwnProject, logKey, useChecks, useLessonStores } from '../../../stores/index.ts'
+import type { CheckSummary, CheckUnderWay } from '../../../stores/check-summary.ts'
 import { countText, exchanges } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode, Mark, reportNotLoaded } from '../../design/index.ts'
 import { ExceptionNote } from '../http/ExceptionNote.tsx'

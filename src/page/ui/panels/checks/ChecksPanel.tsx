@@ -5,17 +5,15 @@ import { isFailure } from '../../../../contract/check-outcome.ts'
 import { GUARDS_EXPLAINED } from '../../../../contract/guards.ts'
 import {
   CHECKS_BROKEN,
-  checksUnderWay,
   isOwnProject,
-  summariseChecks,
-  useAppStores,
   useCheckCount,
   useChecks,
   useLesson,
   useLessonStores,
   useRun,
-  type CheckSummary,
 } from '../../../stores/index.ts'
+import { checksUnderWay, summariseChecks, type CheckSummary } from '../../../stores/check-summary.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { countText } from '../../../../views/reducers/index.ts'
 import { useSchoolSlots } from '../../common/school-slots.ts'
 import { useHasInstructor } from '../../common/use-has-instructor.ts'

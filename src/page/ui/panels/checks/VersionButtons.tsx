@@ -1,13 +1,7 @@
-import {
-  canEdit,
-  isComplete,
-  passedEarlier,
-  useChecks,
-  hasPassed,
-  useLessonStores,
-  useProgress,
-  useWorkspace,
-} from '../../../stores/index.ts'
+import { canEdit, useChecks, useLessonStores, useWorkspace } from '../../../stores/index.ts'
+import { isComplete, hasPassed } from '../../../stores/progress.ts'
+import { passedEarlier } from '../../../stores/passed-earlier.ts'
+import { useProgress } from '../../../stores/app-hooks.tsx'
 import { Button } from '../../design/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import styles from './VersionButtons.module.css'

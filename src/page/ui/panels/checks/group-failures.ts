@@ -1,5 +1,5 @@
 import { isProvedFailure } from '../../../../contract/check-outcome.ts'
-import type { CheckSummary } from '../../../stores/index.ts'
+import type { CheckSummary } from '../../../stores/check-summary.ts'
 
 /**
  * [U47] Groups failures with the same mistake, or the same message and hint, at the position of the first. Hidden checks

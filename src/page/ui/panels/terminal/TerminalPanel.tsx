@@ -1,12 +1,7 @@
 import { use, useEffect, useRef, useState, useEffectEvent, type KeyboardEvent } from 'react'
 import { useStore } from 'zustand/react'
-import {
-  useLessonStores,
-  useRun,
-  type LessonStores,
-  type TerminalLine,
-  type TerminalStore,
-} from '../../../stores/index.ts'
+import { useLessonStores, useRun, type LessonStores } from '../../../stores/index.ts'
+import type { TerminalLine, TerminalStore } from '../../../stores/terminal/terminal.ts'
 import { Button, classes, Kbd, isTabKeyboardFocused } from '../../design/index.ts'
 import { useIsTouch } from '../../common/use-media-query.ts'
 import { takeTyping } from '../../common/early-input.ts'

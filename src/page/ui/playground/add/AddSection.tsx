@@ -1,6 +1,7 @@
 import { useId, useState, type ComponentType } from 'react'
 import type { AddKind, Scaffold } from '../../../../contract/scaffold.ts'
-import { useAppStores, useRun } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
+import { useRun } from '../../../stores/index.ts'
 import { Button, NOT_LOADED, plainToast } from '../../design/index.ts'
 import type { AddFlowProps } from './AddFlow.tsx'
 import { KINDS } from './kinds.ts'

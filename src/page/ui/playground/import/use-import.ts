@@ -2,7 +2,8 @@ import { useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { plural } from '../../../../lib/plural.ts'
-import { useAppStores, type ImportedProject, type ImportSource } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
+import type { ImportedProject, ImportSource } from '../../../stores/playground/import.ts'
 import { toast, persistentToast } from '../../design/index.ts'
 
 export type ImportStep =

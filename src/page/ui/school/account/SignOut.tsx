@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Form, Section } from '../parts.tsx'
 import { useSchool } from '../use-school.ts'

@@ -5,7 +5,7 @@ import {
   toDefenceId,
   type DefenceRoll,
 } from '../../../../contract/school-defences.ts'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { Dialog } from '../../design/Dialog.tsx'
 import exams from '../exams/exams.module.css'
 import { Field, Form } from '../parts.tsx'

@@ -1,7 +1,7 @@
 import { useCallback, useEffect } from 'react'
 import type { Code } from '../../../../contract/school-teach.ts'
 import { applyEdits } from '../../../stores/contract.ts'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { toReplayLink } from '../../../stores/school/open-replay.ts'
 import { useLoaded } from '../../common/use-loaded.ts'
 import { awaitClassLesson } from '../learner/use-class-lessons.ts'

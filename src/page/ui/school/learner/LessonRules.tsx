@@ -1,6 +1,7 @@
 import { Link } from 'wouter'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
-import { useChecks, useLesson, useProgress } from '../../../stores/index.ts'
+import { useChecks, useLesson } from '../../../stores/index.ts'
+import { useProgress } from '../../../stores/app-hooks.tsx'
 import { awaitsRelease, canImprove } from '../../../stores/school/standings.ts'
 import { useCurrentClass } from '../use-school.ts'
 import { ClassChoice } from './ClassChoice.tsx'

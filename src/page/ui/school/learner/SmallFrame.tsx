@@ -1,7 +1,7 @@
 import { ExternalLink, Maximize, X } from 'lucide-react'
 import { useState, useSyncExternalStore } from 'react'
 import { useLocation } from 'wouter'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { getCurrentClass } from '../../../stores/school/client.ts'
 import { useMediaQuery } from '../../common/use-media-query.ts'
 import { Button, IconButton } from '../../design/index.ts'

@@ -1,6 +1,6 @@
 import { useCallback, useEffect } from 'react'
 import type { OwnSubmission } from '../../../../contract/school-learner.ts'
-import { pageTimers } from '../../../stores/index.ts'
+import { pageTimers } from '../../../stores/app-hooks.tsx'
 import { useLoaded } from '../../common/use-loaded.ts'
 import { useSchool } from '../use-school.ts'
 

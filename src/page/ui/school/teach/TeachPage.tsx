@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useLocation } from 'wouter'
 import type { ClassOverview } from '../../../../contract/school-teach.ts'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { Badge, Tabs, Toasts, type TabItem } from '../../design/index.ts'
 import { Defences } from '../defences/Defences.tsx'
 import { Sittings } from '../exams/Sittings.tsx'

@@ -1,6 +1,6 @@
 import type { LessonCard } from '../../../../contract/lesson.ts'
 import type { ClassCard } from '../../../../contract/school-lessons.ts'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { useResource } from '../use-resource.ts'
 import { useSchool } from '../use-school.ts'
 import { useClass } from './use-class.ts'

@@ -1,6 +1,6 @@
 import { isDefenceId, toDefendedId } from '../../../../contract/school-defences.ts'
 import type { LessonSummary } from '../../../../contract/school-teach.ts'
-import { useAppStores } from '../../../stores/index.ts'
+import { useAppStores } from '../../../stores/app-hooks.tsx'
 import { useClass } from './use-class.ts'
 
 export interface Part {

@@ -1,4 +1,5 @@
-import type { AppStores, LessonStores } from '../../../stores/index.ts'
+import type { AppStores } from '../../../stores/stores.ts'
+import type { LessonStores } from '../../../stores/index.ts'
 import { BOUNDARIES, CODE_SHARE, ENLARGE_KEYS, isTextFolded } from '../layout.ts'
 import { releaseLayout, switchLayout } from '../layout-mode.ts'
 import type { Command } from './command.ts'

@@ -1,6 +1,7 @@
 import { Suspense, useEffect, useState, type ReactNode } from 'react'
 import { FilePlus, FolderTree, Search } from 'lucide-react'
-import { canEdit, useLessonStores, useSettings, useUi, useWorkspace } from '../../../stores/index.ts'
+import { canEdit, useLessonStores, useUi, useWorkspace } from '../../../stores/index.ts'
+import { useSettings } from '../../../stores/app-hooks.tsx'
 import type { SidebarView } from '../../../stores/ui.ts'
 import { useCommand } from '../commands/use-command.ts'
 import { classes, IconButton } from '../../design/index.ts'

@@ -1,4 +1,5 @@
-import type { AppStores, LessonStores } from '../../../stores/index.ts'
+import type { AppStores } from '../../../stores/stores.ts'
+import type { LessonStores } from '../../../stores/index.ts'
 import type { Command } from '../commands/command.ts'
 import { bufferTyping } from '../../common/early-input.ts'
 import { PHONE_MEDIA_QUERY, TABLET_MEDIA_QUERY } from '../../common/phone.ts'

@@ -1,4 +1,5 @@
-import type { LessonStores, Settings, UiState } from '../../../stores/index.ts'
+import type { LessonStores, UiState } from '../../../stores/index.ts'
+import type { Settings } from '../../../stores/settings.ts'
 import type { SidebarView } from '../../../stores/ui.ts'
 
 /** Until the learner has chosen, a project with more files than this shows the file tree. */

@@ -3,12 +3,10 @@ import '@fontsource-variable/jetbrains-mono'
 import '../../../../../src/page/ui/design/tokens.css'
 import '../../../../../src/page/ui/design/base.css'
 import { createRoot } from 'react-dom/client'
-import {
-  AppStoresProvider,
-  createStores,
-  LessonStoresProvider,
-  type PanelId,
-} from '../../../../../src/page/stores/index.ts'
+import { AppStoresProvider } from '../../../../../src/page/stores/app-hooks.tsx'
+import { createStores } from '../../../../../src/page/stores/stores.ts'
+import { LessonStoresProvider } from '../../../../../src/page/stores/react.tsx'
+import type { PanelId } from '../../../../../src/page/stores/contract.ts'
 import { Toasts } from '../../../../../src/page/ui/design/index.ts'
 import { PanelDeck, ServiceMap, TimeBar } from '../../../../../src/page/ui/panels/index.ts'
 import { lab, lesson } from './lesson.ts'

@@ -9,7 +9,7 @@ import {
 import { isDefenceId } from '../../../../../contract/school-defences.ts'
 import type { ClassScheme } from '../../../../../contract/school-scheme.ts'
 import { plural } from '../../../../../lib/plural.ts'
-import { useAppStores } from '../../../../stores/index.ts'
+import { useAppStores } from '../../../../stores/app-hooks.tsx'
 import { Button } from '../../../design/index.ts'
 import { joinWithDots } from '../format-text.ts'
 import { dayText } from '../times.ts'
