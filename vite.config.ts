@@ -27,17 +27,17 @@ import { notices } from './tools/vite/notices.ts'
  */
 const groups = (
   [
-    [FIRST_SCRIPT, /page[\\/]app[\\/]start\.ts$/],
+    [FIRST_SCRIPT, /page[\\/]shell[\\/]start\.ts$/],
     ['react', /node_modules[\\/]react-dom[\\/]client\.js$/],
-    ['main', /(page[\\/]app[\\/]main\.tsx|lib[\\/]manual\.ts)$/],
+    ['main', /(page[\\/]shell[\\/]main\.tsx|lib[\\/]manual\.ts)$/],
     // The index shares these with a lesson, whose file it would otherwise need.
     [
       'course',
       /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
     ],
-    ['lesson', /page[\\/](ui[\\/]pages[\\/]LessonPage\.tsx|stores[\\/]open-lesson\.ts)$/],
-    ['first-page', /page[\\/]ui[\\/]pages[\\/]CourseIndex\.tsx$/],
-    ['course-list', /page[\\/]ui[\\/]pages[\\/]CourseList\.tsx$/],
+    ['lesson', /(lab-page[\\/]LessonPage\.tsx|stores[\\/]open-lesson\.ts)$/],
+    ['first-page', /page[\\/]home[\\/]CourseIndex\.tsx$/],
+    ['course-list', /page[\\/]home[\\/]CourseList\.tsx$/],
     ['monaco', /monaco-editor[\\/]esm[\\/]vs[\\/]editor[\\/]editor\.api\.js$/],
     // The first panels share these with later ones, so each would be a tiny file of its own.
     [
@@ -114,7 +114,7 @@ export default defineConfig(({ mode }) => ({
       treeshake: {
         moduleSideEffects: [
           {
-            test: /\/src\/(?:lib|contract|lab\/reload|page\/stores|views\/reducers|page\/ui\/design)\/.*\.tsx?$/,
+            test: /\/src\/(?:lib|contract|lab\/reload|views\/reducers|page\/(?:design|.+\/stores))\/.*\.tsx?$|\/src\/page\/\w+\/(?:index\.ts|hooks\.tsx)$/,
             sideEffects: false,
           },
         ],

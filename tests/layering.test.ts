@@ -28,8 +28,8 @@ const CORE = [
 
 /**
  * The architecture as a table: what each part of src/ may import besides itself, `lib` and `contract`. A file belongs
- * to the longest name that contains it. `page/app` and `cli` connect the rest, and nothing imports them or code from
- * outside src/.
+ * to the longest name that contains it. `page/adapters` and `cli` connect the rest, and nothing imports them or code
+ * from outside src/. The page's parts are roles, which each of its areas has: see `withRole`.
  */
 const MAY_IMPORT: Record<string, string[]> = {
   lib: [],
@@ -75,8 +75,6 @@ const MAY_IMPORT: Record<string, string[]> = {
   'course/certify': [],
   runtime: ['kernel', 'servers', 'servers/postgres', 'process', 'lab', 'checks'],
   'runtime/host': ['lab', 'runtime'],
-  'page/folder': [],
-  'page/mocks': [],
   'page/stores': [
     'protocols/http',
     'shell',
@@ -89,15 +87,24 @@ const MAY_IMPORT: Record<string, string[]> = {
     'views/debugger',
     'views/reducers',
   ],
-  'page/ui': ['lab/reload', 'course/certify', 'course/diff', 'course/review', 'course/sitting', 'page/stores', 'views'],
-  // Only `page/app` imports it, and on demand, so no learner's page loads the editor for lessons.
-  'page/authoring': ['authoring', 'course', 'lab', 'page/stores', 'page/ui', 'views'],
+  'page/screens': [
+    'lab/reload',
+    'course/certify',
+    'course/diff',
+    'course/review',
+    'course/sitting',
+    'page/stores',
+    'views',
+  ],
+  // Only the shell imports these, and on demand, so no learner's page loads the editor for lessons.
+  'page/authoring': ['authoring', 'course', 'lab', 'page/authoring/stores', 'page/stores', 'page/screens', 'views'],
+  'page/authoring/stores': ['authoring', 'course', 'lab', 'lab/reload', 'page/stores', 'views'],
   authoring: ['checks/defence', 'checks/grade', 'course', 'lab', 'runtime'],
   node: CORE,
   grading: [...CORE, 'node'],
   publish: [...CORE, 'node', 'grading'],
   school: [...CORE, 'node', 'grading', 'publish'],
-  'page/app': [...CORE, 'page'],
+  'page/adapters': [...CORE, 'page'],
   cli: [...CORE, 'node', 'grading', 'publish', 'school'],
 }
 
@@ -122,9 +129,8 @@ const NOT_IN: Record<string, RegExp> = {
   ),
   process: /^(react|zustand|vite|idb)/,
   'lab/packages': /^(node:|react|pyodide|zustand|vite)/,
-  'page/folder': /^(node:|react|pyodide|zustand|vite)/,
   'page/stores': /^(node:|react-dom|pyodide|vite)/,
-  'page/ui': /^(node:|pyodide)/,
+  'page/screens': /^(node:|pyodide)/,
 }
 
 /** The folders of tests/ that mirror none of src/: tests across layers, and those of the project's other folders. */
@@ -164,10 +170,20 @@ export function importsOf(file: string, text: string): Import[] {
     }))
 }
 
+const ADAPTER = /\/adapters\/|^page\/shell\/(start|main|composition-root|any-course|mocks|lessons)\b/
+
+/** Returns a file's path as the tables know it: in the page, its role takes the place of its area. */
+function withRole(file: string): string {
+  if (!file.startsWith('page/')) return file
+  if (ADAPTER.test(file)) return 'page/adapters/'
+  if (file.startsWith('page/authoring/')) return file
+  return file.includes('/stores/') ? 'page/stores/' : 'page/screens/'
+}
+
 /** Returns the longest name in a table that contains a file (relative to src/). */
 const partOf = (file: string, table: object): string | undefined =>
   Object.keys(table)
-    .filter((name) => file.startsWith(`${name}/`))
+    .filter((name) => withRole(file).startsWith(`${name}/`))
     .sort((a, b) => b.length - a.length)[0]
 
 export function violation({ file, line, specifier }: Import): string | null {
@@ -200,10 +216,6 @@ function circle(imports: readonly Import[]): string[] | null {
   )
 }
 
-/** The files at the top of page/ui count as a folder. */
-const uiFolderOf = (file: string): string | undefined =>
-  file.startsWith('page/ui/') ? (/^page\/ui\/([^/]+)\//.exec(file)?.[1] ?? '.') : undefined
-
 const sourceFiles = fs
   .readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll('\\', '/'))
@@ -220,25 +232,6 @@ describe('layering', () => {
   it('no file is needed by what it needs, types included', () => {
     const files = sourceFiles
     expect(circle(files.flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8'))))).toBeNull()
-  })
-
-  const uiImports = (): [string, string][] =>
-    sourceFiles
-      .filter((file) => file.startsWith('page/ui/'))
-      .flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8')))
-      .filter(({ specifier }) => specifier.startsWith('.'))
-      .map(({ file, specifier }) => [file, path.posix.join(path.posix.dirname(file), specifier)].map(uiFolderOf))
-      .flatMap(([from, to]): [string, string][] => (from && to && from !== to ? [[from, to]] : []))
-
-  it('no two folders of the UI import each other', () => {
-    const edges = new Set(uiImports().map((edge) => edge.join(' imports ')))
-    expect(edges.size).toBeGreaterThan(50)
-    expect([...edges].filter((edge) => edges.has(edge.split(' imports ').reverse().join(' imports ')))).toEqual([])
-  })
-
-  it('the workbench imports no feature', () => {
-    const imported = new Set(uiImports().flatMap(([from, to]) => (from === 'workbench' ? [to] : [])))
-    expect([...imported].sort()).toEqual(['common', 'design', 'editor'])
   })
 
   it('src has at most 19 folders, and tests mirror them', () => {
@@ -270,12 +263,15 @@ describe('layering', () => {
     ['lib/bytes.ts', '../contract/files.ts'],
     ['contract/run.ts', '../lab/read-lab.ts'],
     ['views/reducers/logs.ts', '../metrics/answers.ts'],
-    ['page/ui/App.tsx', '../../runtime/local/runtime.ts'],
+    ['page/shell/App.tsx', '../../runtime/local/runtime.ts'],
     ['kernel/clock.ts', 'node:fs'],
-    ['page/stores/run.ts', '../app/composition-root.ts'],
+    ['page/lab/stores/ui.ts', '../adapters/locator.ts'],
+    ['page/lab/stores/ui.ts', '../hooks.tsx'],
+    ['page/shell/App.tsx', '../authoring/Pages.tsx'],
+    ['cli/main.ts', '../page/lab/stores/ui.ts'],
     ['cli/main.ts', '../../tools/build.ts'],
     ['school/server.ts', '../cli/output/print.ts'],
-    ['page/app/main.tsx', '../../node/errors.ts'],
+    ['page/shell/main.tsx', '../../node/errors.ts'],
     ['grading/grader.ts', '../school/queue.ts'],
     ['node/versions.ts', '../grading/course.ts'],
     ['authoring/check-lesson.ts', 'node:fs'],

@@ -14,7 +14,7 @@ import { ROOT } from '../src/node/system/paths.ts'
  * each call, and the times between which the link was cut.
  */
 const LESSON = '04-resilience/01-timeouts'
-const FILE = path.join(ROOT, 'src/page/ui/course/recorded-run.json')
+const FILE = path.join(ROOT, 'src/page/course/recorded-run.json')
 const SEED = 7
 const EVERY = 2 * SECOND
 /**

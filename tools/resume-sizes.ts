@@ -2,9 +2,9 @@
  * Prints how much of a course's model solutions fits into a learning platform's storage: `node tools/resume-sizes.ts
  * [COURSE]`.
  */
-import { hashLessonId, writeResumeData, type ResumeData } from '../src/page/app/lms/resume-data.ts'
-import { MAX_RESUME_DATA_LENGTH } from '../src/page/app/lms/session.ts'
-import { writeDiff } from '../src/page/app/lms/work-diff.ts'
+import { hashLessonId, writeResumeData, type ResumeData } from '../src/page/school/platform/adapters/resume-data.ts'
+import { MAX_RESUME_DATA_LENGTH } from '../src/page/school/platform/adapters/session.ts'
+import { writeDiff } from '../src/page/school/platform/adapters/work-diff.ts'
 import { computeFileEdits } from '../src/contract/files.ts'
 import { loadLessons } from '../src/course/lesson/load.ts'
 import { ROOT } from '../src/node/system/paths.ts'

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core'
-import type { LessonStores } from '../../src/page/stores/lesson-stores.ts'
-import { serveHarness } from '../../tests/page/ui/panels/harness/built.ts'
+import type { LessonStores } from '../../src/page/lab/stores/lesson-stores.ts'
+import { serveHarness } from '../../tests/page/panels/harness/built.ts'
 import { launch, openPage } from '../browser/launch.ts'
 import { busyFrames } from '../browser/tracing.ts'
 import type { Bench } from '../kit/bench.ts'

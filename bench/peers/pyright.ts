@@ -3,8 +3,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
-import { initialize } from '../../src/page/ui/editor/python/initialize.ts'
-import { buildPyrightConfig } from '../../src/page/ui/editor/python/settings.ts'
+import { initialize } from '../../src/page/editor/python/initialize.ts'
+import { buildPyrightConfig } from '../../src/page/editor/python/settings.ts'
 import type { Python } from './python.ts'
 
 const FOLDER = path.join(CACHE, 'bench', 'pyright')

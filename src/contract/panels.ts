@@ -1,6 +1,6 @@
 /**
  * The panels of a lesson, in the order of their tabs. To add one, add a row here and its component in
- * src/page/ui/panels/PanelDeck.tsx; the code does not compile without both. Commands, keys and the links of lessons
+ * src/page/shell/lab-page/panels/PanelDeck.tsx; the code does not compile without both. Commands, keys and the links of lessons
  * follow from the table.
  */
 export const PANEL_TITLES = {

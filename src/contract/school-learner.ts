@@ -16,7 +16,7 @@ export const WORK_LIMITS = {
   listed: 50,
 } as const
 
-/** A lesson's files: their version vector, and a compressed diff against the starter (src/page/app/lms). */
+/** A lesson's files: their version vector, and a compressed diff against the starter (src/page/school/platform/adapters). */
 export const savedDraftSchema = z.object({
   version: z.record(z.string(), z.number()),
   diff: z.string(),

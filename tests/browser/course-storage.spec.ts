@@ -8,7 +8,7 @@ import { expect, test, type Page } from './test.ts'
 async function openStorage(page: Page): Promise<void> {
   const read = (name: string): string => readFileSync(path.join(ROOT, name), 'utf8')
   const readModule = (name: string): string =>
-    stripTypeScriptTypes(read(`src/page/stores/persist/${name}`)).replace("'idb'", "'./idb.js'")
+    stripTypeScriptTypes(read(`src/page/shared/stores/storage/${name}`)).replace("'idb'", "'./idb.js'")
   const scripts = {
     'database.js': readModule('database.ts'),
     'connection.ts': readModule('connection.ts'),
@@ -53,7 +53,7 @@ test('[K8] courses on one host keep their learners’ work apart, each with what
     })
     const { openDatabase } = (await import(
       new URL('database.js', location.href).href
-    )) as typeof import('../../src/page/stores/persist/database.ts')
+    )) as typeof import('../../src/page/shared/stores/storage/database.ts')
     const textIn = async (owner: string, place: string, lesson: string) =>
       (await openDatabase(owner, place).drafts.load(lesson))?.edits['main.py'] ?? null
     const inherited = [

@@ -4,7 +4,7 @@ import http from 'node:http'
 import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { MockGitHub } from '../page/app/import/mock-github.ts'
+import { MockGitHub } from '../page/playground/import/mock-github.ts'
 import { test as base } from './test.ts'
 
 const HOSTS = ['api.github.com:443', 'raw.githubusercontent.com:443']

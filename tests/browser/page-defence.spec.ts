@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import type { Challenge } from '../../src/contract/defence.ts'
 import type { Action } from '../../src/contract/review.ts'
-import type { SavedDefence } from '../../src/page/stores/defence/saved-defence.ts'
+import type { SavedDefence } from '../../src/page/practice/defence/stores/saved-defence.ts'
 import { frozen } from './fixture-site/paths.ts'
 import { look } from './look.ts'
 import { LAPTOP, openLesson, replaceFile, SLOW } from './page.ts'

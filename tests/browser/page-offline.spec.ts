@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { listManifestAddresses } from '../../src/page/app/offline/addresses.ts'
+import { listManifestAddresses } from '../../src/page/device/offline/adapters/addresses.ts'
 import type { ImageManifest } from '../../src/process/image.ts'
 import { DIST } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'

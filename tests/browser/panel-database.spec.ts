@@ -1,5 +1,5 @@
-import type { LessonStores } from '../../src/page/stores/lesson-stores.ts'
-import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import type { LessonStores } from '../../src/page/lab/stores/lesson-stores.ts'
+import { serveHarness } from '../page/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
 import { expect, test, type Page } from './test.ts'

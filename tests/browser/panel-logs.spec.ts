@@ -1,4 +1,4 @@
-import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { serveHarness } from '../page/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { expect, test, type Page } from './test.ts'
 

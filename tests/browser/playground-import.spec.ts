@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
-import { linkTo, SHOP, under, zipOf } from '../page/app/import/projects.ts'
+import { linkTo, SHOP, under, zipOf } from '../page/playground/import/projects.ts'
 import { violations } from './axe.ts'
 import { test } from './github.ts'
 import { code, editorReady, LAPTOP, SLOW } from './page.ts'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { wrapInCourse } from '../../src/authoring/sharing/import-export-folder.ts'
-import { createProjectZip } from '../../src/page/ui/workbench/zip.ts'
+import { createProjectZip } from '../../src/page/playground/download/zip.ts'
 import { GHOSTS, IN_OTHER_FILE } from '../school/no-ghost-items.ts'
 import { editorReady, openFile, replaceFile, SLOW } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'

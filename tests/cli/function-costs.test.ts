@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { billText, FunctionCostTracker } from '../../src/cli/output/function-costs.ts'
-import { functionsRun } from '../page/ui/panels/harness/functions-lab.ts'
-import { lab as pair } from '../page/ui/panels/harness/lesson.ts'
+import { functionsRun } from '../page/panels/harness/functions-lab.ts'
+import { lab as pair } from '../page/panels/harness/lesson.ts'
 
 describe('[Q7] the summary of a run', () => {
   it('ends with the bill if its lab has functions, and only then', async () => {

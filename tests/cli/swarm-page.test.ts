@@ -1,7 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest'
 import type { Finding, SwarmNews } from '../../src/contract/swarm.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { readSwarmFile } from '../../src/page/app/swarm-file.ts'
+import { readSwarmFile } from '../../src/page/playground/breaks/adapters/swarm-file.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import { CARELESS_SHOP } from '../runtime/careless-shop.ts'

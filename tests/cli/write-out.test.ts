@@ -6,7 +6,7 @@ import { readTarget } from '../../src/cli/search/target.ts'
 import { writeOut } from '../../src/cli/search/write-findings.ts'
 import { readLink } from '../../src/contract/link-encoding.ts'
 import type { Schedule } from '../../src/checks/explore/schedule.ts'
-import { applyEdits } from '../../src/page/stores/files.ts'
+import { applyEdits } from '../../src/page/shared/stores/files.ts'
 import { tempFolder } from '../tools/temp.ts'
 
 const LESSON = 'lessons/04-resilience/01-timeouts'

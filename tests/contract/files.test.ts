@@ -19,8 +19,8 @@ import { computeFilesDigest, LINK_PATH, readLink, writeLink } from '../../src/co
 import { toHostSchema } from '../../src/contract/remote-messages.ts'
 import { DEFAULT_LIMITS } from '../../src/contract/run.ts'
 import { hostMessageSchema } from '../../src/contract/runtime.ts'
-import { diffDrafts } from '../../src/page/stores/persist/journal-steps.ts'
-import { createLocalJournal, localFolderJournal } from '../../src/page/stores/persist/local.ts'
+import { diffDrafts } from '../../src/page/lab/stores/saving/journal-steps.ts'
+import { createLocalJournal, localFolderJournal } from '../../src/page/shared/stores/storage/local.ts'
 import { readText, toWire } from '../../src/runtime/remote/wire.ts'
 
 const DATABASE = { base64: 'U1FMaXRlIGZvcm1hdCAzAP8=' }

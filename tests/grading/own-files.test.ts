@@ -86,7 +86,7 @@ describe("[GR9] a learner's own files", () => {
   })
 
   it('are not what the first release added to a download', async () => {
-    const { files } = await readArchive(path.join(ROOT, 'tests/page/app/import/exported-by-0.1.0.zip'))
+    const { files } = await readArchive(path.join(ROOT, 'tests/page/playground/import/exported-by-0.1.0.zip'))
     expect(Object.keys(selectLearnerFiles(await lessonOf(), files)).sort()).toEqual([
       'checks/test_shop.py',
       'compose.yaml',
@@ -176,7 +176,7 @@ describe('[GR9] the folder faultline/', () => {
   })
 
   it("has only the learner's files named in a download of the first release", async () => {
-    const { files } = await readArchive(path.join(ROOT, 'tests/page/app/import/exported-by-0.1.0.zip'))
+    const { files } = await readArchive(path.join(ROOT, 'tests/page/playground/import/exported-by-0.1.0.zip'))
     expect(await namedIn({ ...files, 'faultline/stock.py': COPIED })).toEqual(['faultline/stock.py'])
   })
 

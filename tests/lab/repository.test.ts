@@ -15,7 +15,7 @@ import { lockProject } from '../../src/lab/export/uv-lock.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { buildExportedProject } from '../../src/page/app/export-project.ts'
+import { buildExportedProject } from '../../src/page/playground/download/adapters/export-project.ts'
 import { prepare, Servers } from '../../tools/conformance/servers/pool.ts'
 import { folder } from '../cli/faultline.ts'
 

@@ -5,8 +5,8 @@ import { codingSteps } from '../../src/course/diff/coding-steps.ts'
 import { loadLessons } from '../../src/course/lesson/load.ts'
 import { toLessonCard } from '../../src/course/lesson/page-modules.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { summariseProgress } from '../../src/page/ui/course/next-lesson.ts'
-import { listPaths } from '../../src/page/ui/course/paths.ts'
+import { summariseProgress } from '../../src/page/course/next-lesson.ts'
+import { listPaths } from '../../src/page/course/paths.ts'
 import { estimateOf, estimatesOfStages, linesToWrite, statedMinutes } from '../../tools/lesson-minutes/estimate.ts'
 
 const all = (await loadLessons(ROOT)).map(({ lesson, folder }) => ({

@@ -6,7 +6,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 
 it('an exported project has every file that its lab fixture imports, from the page as well', async () => {
   const { plugin } = await readKit()
-  const inPage = readFileSync(path.join(ROOT, 'src/page/app/export-project.ts'), 'utf8')
+  const inPage = readFileSync(path.join(ROOT, 'src/page/playground/download/adapters/export-project.ts'), 'utf8')
   const needed = [...(plugin['lab.py']! + plugin['plugin.py']!).matchAll(/^ *from \.(\w*) import ([\w, ]+)/gm)].flatMap(
     ([, module = '', names = '']) => (module === '' ? names.split(', ') : [module]),
   )

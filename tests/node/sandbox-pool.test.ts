@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
 import { SandboxPool } from '../../src/node/sandbox/pool.ts'
-import { settle } from '../page/stores/fakes.ts'
-import { fakeRuntime } from '../page/ui/fake-runtime.ts'
+import { settle } from '../page/fakes.ts'
+import { fakeRuntime } from '../page/fake-runtime.ts'
 
 it('gives each sandbox a lesson of its own, and lets them share the last one', async () => {
   const runtimes = [fakeRuntime(), fakeRuntime()]

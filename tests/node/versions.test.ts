@@ -47,9 +47,7 @@ describe('versions', () => {
         'sandbox-templates/fastapi-pair/compose.yaml',
       ]),
     )
-    expect(sources.filter((name) => /^(src\/(page\/ui|cli\/school|cli\/check)|python\/native)\//.test(name))).toEqual(
-      [],
-    )
+    expect(sources.filter((name) => /^(src\/(page|cli\/school|cli\/check)|python\/native)\//.test(name))).toEqual([])
   })
 
   it('[Z9] following the imports finds every module that the bundler puts into the command', () => {

@@ -2,10 +2,10 @@ import * as fc from 'fast-check'
 import { readRequest } from '../../src/cli/input/run-inputs.ts'
 import { UsageError } from '../../src/contract/usage-error.ts'
 import { splitWords } from '../../src/lib/shell-split.ts'
-import { requestOf } from '../page/stores/curl-request.ts'
+import { requestOf } from '../page/panels/terminal/curl-request.ts'
 import { Failure as TerminalError } from '../../src/shell/system/errors.ts'
-import { headersText, parseHeaders, urlProblem } from '../../src/page/ui/panels/http/headers.ts'
-import { labUrl } from '../../src/page/ui/panels/preview/address.ts'
+import { headersText, parseHeaders, urlProblem } from '../../src/page/panels/http/headers.ts'
+import { labUrl } from '../../src/page/panels/preview/address.ts'
 import { bare, double, plainWords, single, type Quote, type Reading, type TextParser } from './kit.ts'
 
 /** Typed requests: on the command line, in the terminal, and in the page's form. */

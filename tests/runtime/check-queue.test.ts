@@ -4,7 +4,7 @@ import { TOO_BUSY } from '../../src/contract/machine-failure.ts'
 import type { CheckListener } from '../../src/contract/runtime.ts'
 import { CheckQueue } from '../../src/runtime/client/check-queue.ts'
 import { CheckAssignment } from '../../src/runtime/client/check-assignment.ts'
-import { checkResult } from '../page/ui/fake-runtime.ts'
+import { checkResult } from '../page/fake-runtime.ts'
 import { PAIR, runRequest } from './labs.ts'
 
 const plan = (ids: string, ...seeds: number[]): PlannedCheck[] =>

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import type { Lesson } from '../../src/contract/lesson.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { createStores } from '../../src/page/stores/stores.ts'
-import { createTerminal, type TerminalStore } from '../../src/page/stores/terminal/terminal.ts'
+import { createStores } from '../../src/page/shell/stores/stores.ts'
+import { createTerminal, type TerminalStore } from '../../src/page/panels/terminal/stores/terminal.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { fakeBrowser, lesson as sample } from '../page/stores/fakes.ts'
+import { fakeBrowser, lesson as sample } from '../page/fakes.ts'
 
 // Real interpreters are slow on a busy machine.
 vi.setConfig({ testTimeout: 180_000 })

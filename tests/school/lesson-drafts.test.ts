@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import { LESSON_DRAFT_LIMITS } from '../../src/contract/school-lesson-drafts.ts'
-import { syncLessonDrafts } from '../../src/page/app/school/sync-lesson-drafts.ts'
-import { createProjects } from '../../src/page/stores/playground/projects.ts'
-import { SchoolError } from '../../src/page/stores/school/client.ts'
-import type { SchoolWorkState } from '../../src/page/stores/school/work.ts'
-import { fakeBrowser } from '../page/stores/fakes.ts'
+import { syncLessonDrafts } from '../../src/page/school/adapters/sync-lesson-drafts.ts'
+import { createProjects } from '../../src/page/playground/stores/projects.ts'
+import { SchoolError } from '../../src/page/shared/stores/school/client.ts'
+import type { SchoolWorkState } from '../../src/page/shared/stores/school/work.ts'
+import { fakeBrowser } from '../page/fakes.ts'
 import { useSchool, type Person } from './fixture.ts'
 
 const test = useSchool()

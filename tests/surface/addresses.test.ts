@@ -18,7 +18,7 @@ const PARAMETER = /(?:URLSearchParams\([^()]*\)|\.searchParams)\s*\.get\('([^']+
 it('the page and the host keep their addresses', async () => {
   await pin('addresses', [
     ...section("The page's routes, after the #", findIn('src/page', ROUTE)),
-    ...section("The page's query parameters", findIn('src/page/app', PARAMETER)),
+    ...section("The page's query parameters", findIn('src/page', PARAMETER)),
     ...section("The query parameters of the host's control port", findIn('src/runtime/host', PARAMETER)),
   ])
 })

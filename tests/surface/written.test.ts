@@ -6,9 +6,9 @@ import { serializeIndexSetting } from '../../src/node/packages/index-setting.ts'
 import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
 import { buildCredential } from '../../src/course/certify/credential.ts'
-import { hashLessonId, writeResumeData } from '../../src/page/app/lms/resume-data.ts'
-import { openBackupStorage } from '../../src/page/stores/persist/backup-storage.ts'
-import { openDatabase } from '../../src/page/stores/persist/database.ts'
+import { hashLessonId, writeResumeData } from '../../src/page/school/platform/adapters/resume-data.ts'
+import { openBackupStorage } from '../../src/page/device/backup/stores/backup-storage.ts'
+import { openDatabase } from '../../src/page/shared/stores/storage/database.ts'
 import {
   createAnswerStorage,
   createVariantStorage,
@@ -17,10 +17,10 @@ import {
   localFolderJournal,
   localSettings,
   createSittingStorage,
-} from '../../src/page/stores/persist/local.ts'
-import type { LessonProgress } from '../../src/page/stores/ports.ts'
-import { NOTHING } from '../../src/page/stores/progress.ts'
-import { buildRecordFiles } from '../../src/page/stores/record-files.ts'
+} from '../../src/page/shared/stores/storage/local.ts'
+import type { LessonProgress } from '../../src/page/shared/stores/ports.ts'
+import { NOTHING } from '../../src/page/shared/stores/progress/progress.ts'
+import { buildRecordFiles } from '../../src/page/course/stores/record-files.ts'
 import { pin, section } from './pin.ts'
 import { linesOf, type Shape } from './read/shape.ts'
 import { shapesOfTypes } from './read/types.ts'
@@ -34,7 +34,7 @@ const DATE = Date.UTC(2026, 0, 1)
 let types: Record<string, Shape>
 beforeAll(() => {
   types = shapesOfTypes({
-    tables: ['src/page/stores/persist/database.ts', 'Tables'],
+    tables: ['src/page/shared/stores/storage/database.ts', 'Tables'],
     grades: ['src/grading/result-formats.ts', 'all'],
     attempt: ['src/grading/best-attempt.ts', 'GradedAttempt'],
     downloaded: ['src/lab/packages/site.ts', 'DownloadedPackage'],

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { EditorManifest } from '../../src/lib/site-file.ts'
 import { EDITOR } from '../../src/node/system/paths.ts'
-import { neededFiles } from '../../src/page/stores/offline/needed-files.ts'
+import { neededFiles } from '../../src/page/device/offline/stores/needed-files.ts'
 
 it('[K25] on the site of `npm start`, a download has every program and archive of the editor', () => {
   const editor = JSON.parse(fs.readFileSync(path.join(EDITOR, 'manifest.json'), 'utf8')) as EditorManifest

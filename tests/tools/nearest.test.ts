@@ -81,7 +81,7 @@ describe('in this project', () => {
   })
 
   it.each([
-    ['src/page/ui/debugger/Any.module.css', 'browser/page-debugger'],
+    ['src/page/panels/debugger/Any.module.css', 'browser/page-debugger'],
     ['src/cli/commands/mutate.ts', 'cli/mutate'],
     ['python/locate/any.py', 'checks/locate/locate'],
     ['docs/ANY.md', 'browser/real-manual'],

@@ -49,7 +49,7 @@ it('[K24] a library, a wheel or a file of the sandbox without a notice stops the
 })
 
 it('the service worker, whose bundle is not recorded, has no library', async () => {
-  expect(await noticesOfBundle(path.join(ROOT, 'src/page/app/offline/worker.ts'))).toEqual([])
+  expect(await noticesOfBundle(path.join(ROOT, 'src/page/device/offline/adapters/worker.ts'))).toEqual([])
 })
 
 it('a shared text is printed once', () => {

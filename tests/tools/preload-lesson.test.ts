@@ -14,20 +14,25 @@ const chunk = (fileName: string, module: string, imports: string[] = [], css: st
 
 it('names what follows the page’s first scripts, and what the index and a lesson need besides', () => {
   const chunks = [
-    chunk('assets/index.js', '/app/src/page/app/start.ts'),
-    chunk('assets/main.js', '/app/src/page/app/main.tsx', ['assets/index.js', 'assets/react.js'], ['assets/main.css']),
+    chunk('assets/index.js', '/app/src/page/shell/start.ts'),
+    chunk(
+      'assets/main.js',
+      '/app/src/page/shell/main.tsx',
+      ['assets/index.js', 'assets/react.js'],
+      ['assets/main.css'],
+    ),
     chunk('assets/react.js', '/app/node_modules/react/index.js'),
-    chunk('assets/course.js', '/app/src/page/ui/pages/CourseIndex.tsx', ['assets/shared.js', 'assets/react.js']),
-    chunk('assets/shared.js', '/app/src/page/ui/course/next-lesson.ts'),
+    chunk('assets/course.js', '/app/src/page/home/CourseIndex.tsx', ['assets/shared.js', 'assets/react.js']),
+    chunk('assets/shared.js', '/app/src/page/course/next-lesson.ts'),
     chunk(
       'assets/page.js',
-      '/app/src/page/ui/pages/LessonPage.tsx',
+      '/app/src/page/shell/lab-page/LessonPage.tsx',
       ['assets/design.js', 'assets/react.js', 'assets/shared.js'],
       ['assets/page.css'],
     ),
     chunk(
       'assets/design.js',
-      '/app/src/page/ui/design/index.ts',
+      '/app/src/page/design/index.ts',
       ['assets/react.js'],
       ['assets/design.css', 'assets/index.css'],
     ),

@@ -98,11 +98,11 @@ it('test files share a process unless they, or something that they import, leave
     'tests/lab.test.ts': importing('./sandbox.ts'),
     'tests/mocked-lab.test.ts': importing('./sandbox.ts') + importing('./helper.ts'),
     'tests/sandbox.ts': `${importing('../src/process/virtual-clocks.ts')}installPlatform${'()'}`,
-    'tests/layout.test.ts': importing('../src/page/ui/layout.ts'),
-    'src/page/ui/layout.ts': "const SIDES = new Set(['left'])\nfunction place() {\n  let x = 0\n}\n",
-    'tests/toast.test.ts': importing('../src/page/ui/toast.ts'),
+    'tests/layout.test.ts': importing('../src/page/workbench/layout.ts'),
+    'src/page/workbench/layout.ts': "const SIDES = new Set(['left'])\nfunction place() {\n  let x = 0\n}\n",
+    'tests/toast.test.ts': importing('../src/page/workbench/toast.ts'),
     'tests/fetching-lab.test.ts': "import './lab.test.ts'\nawait findPip()",
-    'src/page/ui/toast.ts': 'const timers = new Map<number, number>()\n',
+    'src/page/workbench/toast.ts': 'const timers = new Map<number, number>()\n',
   }
   const tests = Object.keys(files).filter((file) => file.endsWith('.test.ts'))
   expect(byIsolation(tests, (file) => files[file] ?? '')).toEqual({

@@ -6,7 +6,7 @@ import type { Verdict } from '../../src/contract/grade.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { createChecks } from '../../src/page/stores/checks.ts'
+import { createChecks } from '../../src/page/lab/stores/checks.ts'
 import type { Submission } from './class.ts'
 
 /**

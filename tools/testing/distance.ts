@@ -16,7 +16,7 @@ const IN_AREA = 4
 /** The distance of a job that has only a word in common with a file, and the most that a chain of imports counts. */
 const FAR = 12
 
-/** The words of a path, in the singular: src/page/ui/StepTicks.tsx has page, ui, step and tick. */
+/** The words of a path, in the singular: src/page/lesson/StepTicks.tsx has page, lesson, step and tick. */
 function wordsOf(name: string): string[] {
   const words = name.replace(/^(src|tests)\/|\.[^/]*$/g, '').match(/[A-Z]?[a-z][a-z\d]+/g) ?? []
   return [...new Set(words.map((word) => word.toLowerCase().replace(/s$/, '')))]

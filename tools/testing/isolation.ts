@@ -37,7 +37,7 @@ export function byIsolation(tests: readonly string[], read: Read = readFile): Pa
     if (
       isTest
         ? CHANGES_PROCESS.test(text) || FETCHES_PACKAGES.test(text)
-        : /^src\/page\/(app|ui)\//.test(file) && HAS_STATE.test(text)
+        : /^src\/page\/(?!.*\/stores\/)/.test(file) && HAS_STATE.test(text)
     )
       stateful.push(file)
     if (isTest && /\binstallPlatform\(/.test(text)) installing.push(file)

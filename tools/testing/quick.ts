@@ -33,11 +33,12 @@ const SLOW: Record<string, string> = {
   lab: `export kubernetes/kustomize kubernetes/properties packages/install repository sam scaffold/add
     scaffold/running`,
   node: 'index-setting lock-file package-groups sandbox-flags versions',
-  page: `app/experiment app/import/import app/lms/hosted app/lms/package app/lms/resume-data app/packages
-    app/self-test simulation/long stores/autosave stores/breaks stores/certificate stores/cluster stores/guards stores/own-course
-    stores/sitting-checkpoints stores/sitting stores/syntax-errors stores/terminal ui/commands ui/editor/lessons
-    ui/editor/python ui/editor/ruff ui/explanations/real-messages ui/panels/map-lessons ui/panels/map
-    ui/panels/timebar ui/prose-links ui/sandbox-files`,
+  page: `certificates/certificate certificates/own-course course/explanations/real-messages device/self-test/self-test
+    editor/lessons editor/python editor/ruff lab/autosave lab/cluster lab/sandbox-files lab/syntax-errors
+    lesson/prose-links panels/experiment panels/map panels/map-lessons panels/terminal/terminal panels/timebar
+    playground/breaks/breaks playground/import/import playground/packages/installer school/platform/hosted
+    school/platform/package school/platform/resume-data shared/guards shell/commands simulation/long sittings/sitting
+    sittings/sitting-checkpoints`,
   process: `azure-functions container docker files functions grpc h11 http-client import-images inference/inference
     inference/recorded launchers limits open-pool packs/engine packs/scripted-provider pool-reset preloaded program
     rare replay-on-missing-files sam settings stand-ins statement-spans tls-lab tls work`,

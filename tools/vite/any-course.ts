@@ -22,7 +22,7 @@ export function anyCourse(): Plugin {
     name: 'faultline:course-apart',
     resolveId: (id) =>
       id.startsWith('virtual:') && MODULES.includes(id.slice(8))
-        ? normalizePath(path.join(ROOT, 'src/page/app/any-course', `${id.slice(8)}.ts`))
+        ? normalizePath(path.join(ROOT, 'src/page/shell/any-course', `${id.slice(8)}.ts`))
         : null,
     transformIndexHtml: () => [
       {

@@ -6,7 +6,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { BundledLibraries } from '../notices/libraries.ts'
 import { noticesText } from '../notices/notice.ts'
 
-const ENTRY = path.join(ROOT, 'src/page/app/lms/hosted/launcher.ts')
+const ENTRY = path.join(ROOT, 'src/page/school/platform/adapters/hosted/launcher.ts')
 
 /** Makes the script of the small packages that open a hosted site (`faultline build --hosted-at`). */
 export function launcher(): Plugin {

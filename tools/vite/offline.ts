@@ -6,8 +6,8 @@ import { findReachable } from '../../src/node/system/imports.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 
-/** Makes `service-worker.js`, which stores the page with all lessons (src/page/app/offline/worker.ts). */
-const ENTRY = path.join(ROOT, 'src/page/app/offline/worker.ts')
+/** Makes `service-worker.js`, which stores the page with all lessons (src/page/device/offline/adapters/worker.ts). */
+const ENTRY = path.join(ROOT, 'src/page/device/offline/adapters/worker.ts')
 /**
  * Files larger than this (bytes) are stored only once they are used. The editor is smaller, but its type checker is
  * not.
@@ -19,7 +19,7 @@ const FROM_PUBLIC = ['icon.svg', 'app.webmanifest', 'icon-192.png', 'icon-512.pn
 /** [AU12] Returns the files that only the editor for lessons leads to. They are stored once they are used. */
 function onlyForAuthors(bundle: Rolldown.OutputBundle): Set<string> {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
-  const gate = chunks.find(({ moduleIds }) => moduleIds.some((id) => /page[\\/]app[\\/]authoring\.tsx$/.test(id)))
+  const gate = chunks.find(({ moduleIds }) => moduleIds.some((id) => /adapters[\\/]authoring\.tsx$/.test(id)))
   const from = (first: string[], avoided?: string): Set<string> =>
     findReachable(first, (name) => {
       const file = bundle[name]

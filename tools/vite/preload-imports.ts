@@ -3,19 +3,19 @@ import type { Plugin, Rolldown } from 'vite'
 import { findReachable } from '../../src/node/system/imports.ts'
 
 /** What a visitor waits for. */
-const FIRST_LOAD = ['page/app/main.tsx', 'page/ui/pages/LessonPage.tsx', 'page/ui/panels/index.ts']
+const FIRST_LOAD = ['page/shell/main.tsx', 'page/shell/lab-page/LessonPage.tsx', 'page/shell/lab-page/panels/index.ts']
 /** What the page imports on its way to the index or to a running lab. */
 const COMMON = [
-  'page/ui/pages/CourseIndex.tsx',
-  'page/ui/pages/around.ts',
-  'page/ui/editor/editor.ts',
-  'page/ui/lab-page/commands/overlays.ts',
-  'page/ui/playground/ProjectLoader.tsx',
-  'page/ui/sitting/SittingLoader.tsx',
-  'page/stores/playground/open.ts',
-  'page/stores/sitting/open.ts',
-  'page/app/local-runtime.ts',
-  'page/app/packages.ts',
+  'page/home/CourseIndex.tsx',
+  'page/shell/around.ts',
+  'page/editor/editor.ts',
+  'page/shell/lab-page/commands/overlays.ts',
+  'page/playground/ProjectLoader.tsx',
+  'page/sittings/SittingLoader.tsx',
+  'page/playground/stores/open.ts',
+  'page/sittings/stores/open.ts',
+  'page/lab/adapters/local-runtime.ts',
+  'page/playground/packages/adapters/packages.ts',
   'lab/read-lab.ts',
   'lab/read-services.ts',
 ]

@@ -2,12 +2,12 @@ import path from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
 
 /**
- * The page starts with little code (src/page/app/start.ts), which shows a lesson's text. This makes the browser fetch
+ * The page starts with little code (src/page/shell/start.ts), which shows a lesson's text. This makes the browser fetch
  * the rest in parallel. The lesson's name is in the hash of the address, so only a script in the page can know it.
  */
-const MAIN = 'src/page/app/main.tsx'
-const PAGE = 'src/page/ui/pages/LessonPage.tsx'
-const INDEX = 'src/page/ui/pages/CourseIndex.tsx'
+const MAIN = 'src/page/shell/main.tsx'
+const PAGE = 'src/page/shell/lab-page/LessonPage.tsx'
+const INDEX = 'src/page/home/CourseIndex.tsx'
 const LESSON = '\0virtual:lesson/'
 
 export function preloadLesson(): Plugin {

@@ -30,7 +30,7 @@ export interface ServedFolder {
 }
 
 /**
- * Serves a folder over HTTP to the page that lies beside it (its client is src/page/folder/served.ts). Every request
+ * Serves a folder over HTTP to the page that lies beside it (its client is src/page/playground/folder/adapters/browser/served.ts). Every request
  * needs the token.
  */
 export function serveFolder(dir: string, tokenFor: (id: string) => string, cluster = false): ServedFolder {

@@ -43,7 +43,7 @@ export const CODING_ATTRIBUTE = 'data-coding'
 export const readContainerTitle = ({ info }: Token, name: string, otherwise = CONTAINERS[name]!): string =>
   info.trim().slice(name.length).trim() || otherwise
 
-/** src/page/ui/lesson/Predictions.tsx shows there what the lab did. */
+/** src/page/lesson/Predictions.tsx shows there what the lab did. */
 const CLOSINGS: Record<string, string> = {
   hint: '</details>\n',
   directions: '</details>\n',
@@ -52,7 +52,7 @@ const CLOSINGS: Record<string, string> = {
 const prediction = (number: string, title: string): string =>
   `<div class="callout callout-predict" role="group" ${PREDICTION_ATTRIBUTE}="${number}"><p class="callout-title">${title}</p>\n`
 
-/** src/page/ui/lesson/StepTicks.tsx ticks the exercise. */
+/** src/page/lesson/StepTicks.tsx ticks the exercise. */
 function exercise(token: Token, title: string): string {
   const attributes = [STEP_ATTRIBUTE, LAYOUT_ATTRIBUTE, CODING_ATTRIBUTE].flatMap((name) =>
     token.attrGet(name) === null ? [] : ` ${name}="${token.attrGet(name)}"`,

@@ -7,7 +7,7 @@ type Theme = 'light' | 'dark'
 
 /**
  * For each theme, the backgrounds on which the accent is hardest to read, and how much hovering changes it. The
- * backgrounds are those of src/page/ui/design/tokens.css.
+ * backgrounds are those of src/page/design/tokens.css.
  */
 const THEMES: Record<Theme, { grounds: (hue: number) => Oklch[]; step: number }> = {
   light: {

@@ -1,4 +1,4 @@
-/** The reports' style sheet. Its colours are those of the page (src/page/ui/design/tokens.css). */
+/** The reports' style sheet. Its colours are those of the page (src/page/design/tokens.css). */
 export const STYLE = `
 :root{color-scheme:light dark;
 --surface:light-dark(oklch(1 0 0),oklch(.195 .008 262));--sunk:light-dark(oklch(.98 .003 255),oklch(.172 .008 262));

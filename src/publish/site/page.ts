@@ -11,7 +11,7 @@ import { replaceOrThrow, withBranding, type CourseBranding } from './branding.ts
 export type ReadPage = (name: string) => string
 
 /**
- * How the page reports its learner's results to a learning platform (LMS); see src/page/app/lms. `course`: a name that
+ * How the page reports its learner's results to a learning platform (LMS); see src/page/school/platform/adapters. `course`: a name that
  * is unique on the platform.
  */
 export interface PlatformOfPage {

@@ -6,7 +6,7 @@ const KIT = /^(faultline\/world|msw)$|\/src\/lesson\/world\.ts$/
 
 /**
  * Turns a lesson's world.ts into a module for the page, which provides what it imports
- * (src/page/app/any-course/lessons.ts). `file`: for messages.
+ * (src/page/shell/any-course/lessons.ts). `file`: for messages.
  */
 export function worldScript(source: string, file: string): string {
   const script = withoutTypes(source).replace(IMPORT, (...found) => {

@@ -1,5 +1,5 @@
-import type { AppStores } from '../../../src/page/stores/stores.ts'
-import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
+import type { AppStores } from '../../../src/page/shell/stores/stores.ts'
+import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
 import type { Button, Person, Place, Screen } from '../../page/simulation/browser.ts'
 
 /** Reads a page from within, which takes one message instead of dozens. */

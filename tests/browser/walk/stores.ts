@@ -1,6 +1,6 @@
 import type { JSHandle } from '@playwright/test'
-import type { AppStores } from '../../../src/page/stores/stores.ts'
-import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
+import type { AppStores } from '../../../src/page/shell/stores/stores.ts'
+import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
 import type { Page } from '../test.ts'
 
 /** The page exposes nothing for tests, so this finds the stores among the props of the text's React ancestors. */

@@ -5,7 +5,7 @@ import type { CheckResult } from '../../../src/contract/grade.ts'
 import { plannedWithGuards, withGuards } from '../../../src/contract/guards.ts'
 import { computeVerdict } from '../../../src/checks/grade/verdict.ts'
 import { withGuardsListed } from '../../../src/course/lesson/guards.ts'
-import { checkResult } from '../../page/ui/fake-runtime.ts'
+import { checkResult } from '../../page/fake-runtime.ts'
 
 const result = (name: string, points: number, passes: boolean, seed = 1): CheckResult => ({
   ...checkResult(`checks/test_it.py::${name}`, passes ? 'passed' : 'failed', seed),

@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { tryOut, type Trial } from '../../../src/page/stores/trial-run.ts'
+import { tryOut, type Trial } from '../../../src/page/lab/stores/trial-run.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
-import { sampleLesson } from '../../page/ui/sample-lesson.ts'
+import { fakeRuntime } from '../../page/fake-runtime.ts'
+import { sampleLesson } from '../../page/sample-lesson.ts'
 import { grade } from './harness.ts'
 import { TWO } from './labs.ts'
 

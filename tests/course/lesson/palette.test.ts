@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { contrast, parseHex, toHex, type Oklch } from '../../../src/course/lesson/colour.ts'
 import { fitAccentToTheme, listShadeCorrections, buildPaletteCss } from '../../../src/course/lesson/palette.ts'
 
-const tokens = fs.readFileSync(path.resolve(import.meta.dirname, '../../../src/page/ui/design/tokens.css'), 'utf8')
+const tokens = fs.readFileSync(path.resolve(import.meta.dirname, '../../../src/page/design/tokens.css'), 'utf8')
 const [light = '', dark = ''] = tokens.split(":root[data-theme='dark']")
 
 /** Returns every background colour of a theme. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { parseVariants } from '../../../src/course/lesson/parse-variants.ts'
 import { listVariantValues } from '../../../src/course/lesson/draw-variants.ts'
 import { detectVariant } from '../../../src/contract/lesson-variants.ts'
-import { chosenVariant, linkedVariant } from '../../../src/page/app/chosen-variant.ts'
+import { chosenVariant, linkedVariant } from '../../../src/page/lesson/adapters/chosen-variant.ts'
 import { computeFilesDigest } from '../../../src/contract/link-encoding.ts'
 import { FRONT, lessonFiles, OPTIONS } from './helpers.ts'
 

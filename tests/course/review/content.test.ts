@@ -7,8 +7,8 @@ import { getTarget, listMoves } from '../../../src/course/review/moves.ts'
 import { offeredFaults } from '../../../src/course/review/offered-faults.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
-import { arrangeServices } from '../../../src/page/ui/trial/arrange.ts'
-import { fromFields, toFields } from '../../../src/page/ui/trial/request-fields.ts'
+import { arrangeServices } from '../../../src/page/practice/trial/arrange.ts'
+import { fromFields, toFields } from '../../../src/page/practice/trial/request-fields.ts'
 
 const lessons = await loadLessons(ROOT)
 const all = lessons.flatMap(({ lesson, reviews = [] }) =>

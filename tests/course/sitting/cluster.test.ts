@@ -1,4 +1,4 @@
-import { lesson as sample } from '../../page/stores/fakes.ts'
+import { lesson as sample } from '../../page/fakes.ts'
 import { expect, it } from 'vitest'
 import { applyEdition } from '../../../src/course/editions/apply-edition.ts'
 import { editionOf } from '../../../src/course/lesson/archive/edition-of.ts'

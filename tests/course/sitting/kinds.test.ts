@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../src/contract/lesson.ts'
-import { lesson as sample } from '../../page/stores/fakes.ts'
+import { lesson as sample } from '../../page/fakes.ts'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'

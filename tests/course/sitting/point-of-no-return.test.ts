@@ -3,7 +3,7 @@ import type { LabEvent } from '../../../src/contract/events.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { planWithTasks } from '../../../src/course/sitting/plan.ts'
 import { eventAt, pointOfNoReturn } from '../../../src/course/sitting/point-of-no-return.ts'
-import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
+import { fakeRuntime } from '../../page/fake-runtime.ts'
 import { quiz, read } from './quiz.ts'
 
 const lesson = await quiz()

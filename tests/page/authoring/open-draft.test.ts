@@ -9,10 +9,10 @@ import { keepMutation } from '../../../src/page/authoring/stores/mutants.ts'
 import type { Survivor } from '../../../src/page/authoring/stores/mutations.ts'
 import { openDraft } from '../../../src/page/authoring/stores/open-draft.ts'
 import { prepareForLearners } from '../../../src/page/authoring/stores/published.ts'
-import { createStores } from '../../../src/page/stores/stores.ts'
+import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import { around } from '../../authoring/drafts.ts'
-import { fakeBrowser, lesson, settle } from '../stores/fakes.ts'
-import type { Unnumbered } from '../ui/fake-runtime.ts'
+import { fakeBrowser, lesson, settle } from '../fakes.ts'
+import type { Unnumbered } from '../fake-runtime.ts'
 
 const MAIN = 'orders/main.py'
 const SOLUTION = `solution/${MAIN}`

@@ -1,5 +1,5 @@
 /** The laws of docs/spec/page.md. Each function returns what breaks its law, in words. */
-import type { LessonProgress } from '../../../src/page/stores/ports.ts'
+import type { LessonProgress } from '../../../src/page/shared/stores/ports.ts'
 import {
   LESSONS,
   PEOPLE,

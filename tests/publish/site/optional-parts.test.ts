@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { unneededParts } from '../../../src/publish/site/optional-parts.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
-import { lesson } from '../../page/stores/fakes.ts'
+import { lesson } from '../../page/fakes.ts'
 
 const leftOutOf = (change: Partial<Lesson>, isPackage = true): string[] =>
   unneededParts([lesson, { ...lesson, ...change }], { isPackage }).flatMap(({ paths }) => paths)

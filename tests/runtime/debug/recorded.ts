@@ -6,7 +6,7 @@ import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
 import type { OutsideWorld } from '../../../src/contract/outside-world.ts'
 import { Log } from '../../../src/kernel/log.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { extractCommands } from '../../../src/page/stores/run/past-run.ts'
+import { extractCommands } from '../../../src/page/lab/stores/run/past-run.ts'
 import { runRequest } from '../../../src/runtime/run-request.ts'
 import { Timeline } from '../../../src/views/debugger/index.ts'
 

@@ -1,4 +1,4 @@
-import { pageWebContainer } from '../../../src/page/app/web-container.ts'
+import { pageWebContainer } from '../../../src/page/lab/adapters/web-container.ts'
 import { conformance } from '../conformance.ts'
 
 /** Uses the real service in the page: `npm run e2e:webcontainer`. */

@@ -30,7 +30,7 @@ const globals = {
   },
 }
 for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value })
-const { account, settings } = await import('${SOURCES.href}page/app/web-container-account.ts')
+const { account, settings } = await import('${SOURCES.href}page/lab/adapters/web-container-account.ts')
 const { pageEnvironment } = await import('${SOURCES.href}runtime/webcontainer/environment.ts')
 const { bootContainer } = await import('${SOURCES.href}runtime/webcontainer/container.ts')
 await account

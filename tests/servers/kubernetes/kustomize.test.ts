@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ClusterFiles } from '../../../src/page/stores/cluster/unapplied.ts'
+import { ClusterFiles } from '../../../src/page/lab/stores/cluster/unapplied.ts'
 import { deployment, service, TestCluster } from './harness.ts'
 
 const FILE = 'k8s/kustomization.yaml'

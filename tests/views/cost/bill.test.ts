@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { computePeriodBill, ledger, moneyText } from '../../../src/views/cost/index.ts'
-import { functionsRun } from '../../page/ui/panels/harness/functions-lab.ts'
+import { functionsRun } from '../../page/panels/harness/functions-lab.ts'
 import { billAfter, functionLog } from './log.ts'
 
 /** A request of 100 ms, `rate` times a second for a minute, spread over as many environments as it takes. */

@@ -16,8 +16,8 @@ import {
 } from '../../../src/views/metrics/grafana/variables.ts'
 import { extractPrometheusSamples } from '../../../src/views/metrics/prometheus-samples.ts'
 import { createValueFormatter } from '../../../src/views/metrics/units.ts'
-import { metricsWorld } from '../../page/ui/panels/harness/metrics-lab.ts'
-import shop from '../../page/ui/panels/harness/shop-dashboard.json'
+import { metricsWorld } from '../../page/panels/harness/metrics-lab.ts'
+import shop from '../../page/panels/harness/shop-dashboard.json'
 import { events, get } from '../../kernel/fake-process.ts'
 
 const TIMES = { interval: 5 * SECOND, scrape: 5 * SECOND, from: 0, to: 180 * SECOND, epoch: 1_767_225_600_000 }

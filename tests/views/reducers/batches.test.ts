@@ -19,10 +19,10 @@ import {
   type Reducer,
   type View,
 } from '../../../src/views/reducers/index.ts'
-import { callLines } from '../../../src/page/ui/panels/http/Calls.tsx'
-import { getRequestOutcome } from '../../../src/page/ui/panels/http/history.ts'
-import busLog from '../../page/ui/panels/harness/bus-log.json'
-import natsLog from '../../page/ui/panels/harness/nats-log.json'
+import { callLines } from '../../../src/page/panels/http/Calls.tsx'
+import { getRequestOutcome } from '../../../src/page/panels/http/history.ts'
+import busLog from '../../page/panels/harness/bus-log.json'
+import natsLog from '../../page/panels/harness/nats-log.json'
 import { generateLog } from './generate.ts'
 
 const reducers: [string, Reducer<View>][] = Object.entries({

@@ -6,7 +6,7 @@ import {
   type ServerView,
 } from '../../../src/views/reducers/index.ts'
 import { withoutValues } from '../../../src/views/reducers/database.ts'
-import { markErrorPosition } from '../../../src/page/ui/panels/database/Answer.tsx'
+import { markErrorPosition } from '../../../src/page/panels/database/Answer.tsx'
 import { databaseWrites } from '../../../src/views/reducers/database-writes.ts'
 import { script } from './events.ts'
 

@@ -18,7 +18,7 @@ import {
   windowEnds,
   type ModelView,
 } from '../../../src/views/reducers/index.ts'
-import { modelsRun } from '../../page/ui/panels/harness/models-lab.ts'
+import { modelsRun } from '../../page/panels/harness/models-lab.ts'
 import { script } from './events.ts'
 
 const view = (events: readonly LabEvent[], cards: readonly ModelCard[]): ModelView[] =>

@@ -1,6 +1,6 @@
 import { computeFileEdits, type FileContent, type Files } from '../../../contract/files.ts'
-import { extractCommands } from '../../stores/run/past-run.ts'
-import type { RunRecording } from '../../stores/shared-moment.ts'
+import { extractCommands } from '../../lab/stores/run/past-run.ts'
+import type { RunRecording } from '../../lab/stores/shared-moment.ts'
 
 /**
  * [PG24] Remembers the files of solutions that the lab has been given. A run keeps them after the author has gone back

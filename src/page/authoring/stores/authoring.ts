@@ -9,10 +9,10 @@ import {
 import { computeFileEdits, type Files } from '../../../contract/files.ts'
 import type { LeftOut } from '../../../contract/folder.ts'
 import type { LessonFolder, PublishedEdition } from '../../../contract/lesson-folder.ts'
-import type { AppStores } from '../../stores/stores.ts'
-import type { StorePorts } from '../../stores/ports.ts'
-import { toDraftId } from '../../stores/playground/ids.ts'
-import { editionToCorrect } from '../../stores/school/lesson-editions.ts'
+import type { AppStores } from '../../shell/stores/stores.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
+import { toDraftId } from '../../playground/stores/ids.ts'
+import { editionToCorrect } from '../../school/stores/lesson-editions.ts'
 import { loadLibrary, memoizeFolderFetch, type Library } from './library.ts'
 
 /** The files of a zip or a folder, before any is read. */

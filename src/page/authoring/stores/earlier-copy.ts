@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../contract/lesson.ts'
-import type { StorePorts } from '../../stores/ports.ts'
-import { loadDraft } from '../../stores/persist/autosave.ts'
-import type { Draft } from '../../stores/persist/types.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
+import { loadDraft } from '../../lab/stores/saving/autosave.ts'
+import type { Draft } from '../../shared/stores/storage/types.ts'
 
 /** A shared lesson's id ends in the digest of its starter. */
 const nameOf = (id: string): string => id.slice(0, id.lastIndexOf('~') + 1)

@@ -1,9 +1,9 @@
 import { projectDraft } from '../../../authoring/editing/new-drafts.ts'
 import type { Files } from '../../../contract/files.ts'
 import { selectServiceFiles } from '../../../contract/folder.ts'
-import { chooseInitialFiles } from '../../stores/folder/lesson.ts'
-import type { NewProject } from '../../stores/playground/types.ts'
-import { loadProjectOrigin } from '../../stores/playground/origin.ts'
+import { chooseInitialFiles } from '../../playground/folder/stores/lesson.ts'
+import type { NewProject } from '../../playground/stores/types.ts'
+import { loadProjectOrigin } from '../../playground/stores/origin.ts'
 import { contextFolder } from '../../../lab/reload/affected-services.ts'
 import type { Authoring } from './authoring.ts'
 

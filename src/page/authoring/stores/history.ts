@@ -1,9 +1,9 @@
 import { DRAFT_NOTE_FILE } from '../../../authoring/editing/draft.ts'
 import { computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
 import { pickImages } from '../../../course/lesson/images.ts'
-import type { StorePorts } from '../../stores/ports.ts'
-import { mergeVersions } from '../../stores/versions/merge.ts'
-import type { Version } from '../../stores/versions/types.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
+import { mergeVersions } from '../../workbench/versions/stores/merge.ts'
+import type { Version } from '../../workbench/versions/stores/types.ts'
 import { isProved, type ProofState } from './proof.ts'
 
 export const VERSION_MINUTES = 5

@@ -13,7 +13,7 @@ import { ONLY_WITHHELD } from '../../../contract/withheld.ts'
 import { normaliseLessonFiles } from '../../../course/lesson/untrusted/read-folder.ts'
 import { prepareWithheldChecks } from '../../../course/lesson/untrusted/withheld.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import type { Timers } from '../../stores/ports.ts'
+import type { Timers } from '../../shared/stores/ports.ts'
 import type { Prover } from './prover.ts'
 import type { ParsedDraft } from './read-draft.ts'
 

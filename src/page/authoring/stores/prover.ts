@@ -3,7 +3,7 @@ import { CheckMemory } from '../../../authoring/incremental-checks.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { getFileText, type FileEdits } from '../../../contract/files.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
-import type { StorePorts } from '../../stores/ports.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { ParsedDraft } from './read-draft.ts'
 
 /** A sandbox that has had nothing to do for this long (ms) gives its memory back. */

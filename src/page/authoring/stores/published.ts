@@ -1,8 +1,8 @@
 import { stripForLearners } from '../../../authoring/sharing/for-learners.ts'
 import type { Files } from '../../../contract/files.ts'
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
-import { withoutSecrets } from '../../stores/secrets/files.ts'
-import type { Secret } from '../../stores/secrets/redaction.ts'
+import { withoutSecrets } from '../../shared/secrets/stores/files.ts'
+import type { Secret } from '../../shared/secrets/stores/redaction.ts'
 import type { Library } from './library.ts'
 
 type Published = Pick<Library, 'templates' | 'worlds'>

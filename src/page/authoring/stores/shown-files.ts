@@ -9,9 +9,9 @@ import {
 import { renameInDraft } from '../../../authoring/editing/rename-file.ts'
 import { computeFileEdits, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { isWithin, pathProblem } from '../../stores/files.ts'
-import type { UndoableWorkspace } from '../../stores/undo-loss.ts'
-import { canEdit, createWorkspace, type Loss, type WorkspaceStore } from '../../stores/workspace.ts'
+import { isWithin, pathProblem } from '../../shared/stores/files.ts'
+import type { UndoableWorkspace } from '../../lab/stores/undo-loss.ts'
+import { canEdit, createWorkspace, type Loss, type WorkspaceStore } from '../../lab/stores/workspace.ts'
 
 interface Source {
   folder: WorkspaceStore

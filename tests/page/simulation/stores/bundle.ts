@@ -6,15 +6,15 @@ import type { start } from './page.ts'
 
 /** The modules of src/page that stand-ins.ts replaces, and those that no step of the simulation reaches. */
 const REPLACED =
-  /^virtual:(lessons|reviews)$|\/(local-runtime|locator|authoring|earlier-editions|early-text)\.tsx?$|^\.\/packages\.ts$/
+  /^virtual:(lessons|reviews)$|\/(local-runtime|locator|authoring|earlier-editions|early-text)\.tsx?$|(^\.|adapters)\/packages\.ts$/
 const UNUSED =
-  /^virtual:|\/(self-test\/index|import\/in-page|experiment\/tools|remote\/index|web-container|edition-world|export-project|package-installer|scaffold\/index|defence\/open|certificate\/open)\.ts$/
+  /^virtual:|\/(self-test\/adapters\/index|adapters\/in-page|experiment\/adapters\/tools|remote\/index|web-container|edition-world|export-project|package-installer|scaffold\/index|defence\/adapters\/open)\.ts$/
 
 const standIns: Plugin = {
   name: 'stand-ins',
   enforce: 'pre',
   resolveId(id, importer = '') {
-    if (!/page[\\/]app[\\/]/.test(importer)) return null
+    if (!/page[\\/](shell[\\/][^\\/]+$|.*adapters[\\/])/.test(importer)) return null
     if (REPLACED.test(id) && !id.includes('/stores/')) return path.join(import.meta.dirname, 'stand-ins.ts')
     return UNUSED.test(id) ? '\0unused' : null
   },

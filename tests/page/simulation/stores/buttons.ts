@@ -1,11 +1,11 @@
 /** The buttons that the React pages offer, and the stores' actions behind them. */
 import { getFileText } from '../../../../src/contract/files.ts'
-import { giveHelp } from '../../../../src/page/stores/give-help.ts'
-import { findCurrentFailure, findNextHelp } from '../../../../src/page/stores/help-steps.ts'
-import { isLive } from '../../../../src/page/stores/run/state.ts'
-import type { AppStores } from '../../../../src/page/stores/stores.ts'
-import type { LessonStores } from '../../../../src/page/stores/lesson-stores.ts'
-import { confirmSolution, declineSolution } from '../../../../src/page/stores/solution-question.ts'
+import { giveHelp } from '../../../../src/page/lesson/help/stores/give-help.ts'
+import { findCurrentFailure, findNextHelp } from '../../../../src/page/lesson/help/stores/help-steps.ts'
+import { isLive } from '../../../../src/page/lab/stores/run/state.ts'
+import type { AppStores } from '../../../../src/page/shell/stores/stores.ts'
+import type { LessonStores } from '../../../../src/page/lab/stores/lesson-stores.ts'
+import { confirmSolution, declineSolution } from '../../../../src/page/lesson/stores/solution-question.ts'
 import type { Button, Screen } from '../browser.ts'
 import { SOLVED } from './lab.ts'
 

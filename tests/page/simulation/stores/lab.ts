@@ -2,7 +2,7 @@ import type { Pace } from '../../../../src/contract/commands.ts'
 import type { CheckRequest, Verdict } from '../../../../src/contract/grade.ts'
 import type { SandboxRuntime } from '../../../../src/contract/runtime.ts'
 import { SECOND } from '../../../../src/lib/time.ts'
-import { checkResult, fakeRuntime, type FakeRun } from '../../ui/fake-runtime.ts'
+import { checkResult, fakeRuntime, type FakeRun } from '../../fake-runtime.ts'
 
 /** A file with this line passes the checks. */
 export const SOLVED = '# solved\n'

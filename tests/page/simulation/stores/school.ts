@@ -1,4 +1,4 @@
-import type { Session } from '../../../../src/page/stores/school/client.ts'
+import type { Session } from '../../../../src/page/shared/stores/school/client.ts'
 import { signIn } from '../../../../src/school/accounts/sessions.ts'
 import { ORIGIN, type TestSchool } from '../../../school/fixture.ts'
 import { LEARNERS, type Browser, type Learner } from '../browser.ts'

@@ -5,7 +5,7 @@ import type { CourseReviews } from '../../../../src/contract/review.ts'
 import { toLessonCard } from '../../../../src/course/lesson/page-modules.ts'
 import { around } from '../../../authoring/drafts.ts'
 import { QUIZ, quiz } from '../../../course/sitting/quiz.ts'
-import { sampleLesson } from '../../ui/sample-lesson.ts'
+import { sampleLesson } from '../../sample-lesson.ts'
 
 /** The first two are lessons of the real course too, so that a school accepts their drafts. */
 export const IDS = {

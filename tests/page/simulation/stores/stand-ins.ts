@@ -3,8 +3,8 @@ import type { Lesson } from '../../../../src/contract/lesson.ts'
 import type { Location } from '../../../../src/contract/location.ts'
 import type { Authoring } from '../../../../src/page/authoring/stores/authoring.ts'
 import type { Library } from '../../../../src/page/authoring/stores/library.ts'
-import type { AppStores } from '../../../../src/page/stores/stores.ts'
-import type { StorePorts } from '../../../../src/page/stores/ports.ts'
+import type { AppStores } from '../../../../src/page/shell/stores/stores.ts'
+import type { StorePorts } from '../../../../src/page/shared/stores/ports.ts'
 import type { Site } from './site.ts'
 
 declare const SITE: Site

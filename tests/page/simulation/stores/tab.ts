@@ -1,5 +1,5 @@
 import { nextUint32 } from '../../../../src/lib/random.ts'
-import type { Session } from '../../../../src/page/stores/school/client.ts'
+import type { Session } from '../../../../src/page/shared/stores/school/client.ts'
 import type { Button, Learner, Place, Screen, Tab } from '../browser.ts'
 import { loadPage } from './bundle.ts'
 import type { Computer, Frame } from './computer.ts'

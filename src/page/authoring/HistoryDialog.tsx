@@ -1,0 +1,43 @@
+import { useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand/react'
+import { canEdit } from '../lab/index.ts'
+import { MAX_VERSIONS } from '../workbench/versions/stores/merge.ts'
+import type { Version } from '../workbench/versions/stores/types.ts'
+import { plainToast, toast } from '../design/index.ts'
+import { VersionBrowser } from '../workbench/versions/VersionBrowser.tsx'
+import { VERSION_MINUTES, pickVersionedFiles } from './stores/history.ts'
+import { useDraft } from './context.ts'
+
+const NOTE = `A version is kept before your first edit of a visit or after switching versions, and every ${VERSION_MINUTES} minutes, up to ${MAX_VERSIONS}. Pictures stay as they are.`
+const NO_STORAGE = 'The browser’s storage for this site is full or blocked.'
+const NOTHING = {}
+
+export function HistoryDialog({ onClose }: { onClose(): void }) {
+  const { files: folder, history, write } = useDraft()
+  const { files: draft, hold } = useStore(folder)
+  const files = useMemo(() => pickVersionedFiles(draft), [draft])
+  const [versions, setVersions] = useState<Version[] | null>(null)
+  useEffect(
+    () => void history.load().then(setVersions, () => toast(`The history could not be read. ${NO_STORAGE}`, 'failed')),
+    [history],
+  )
+  const restore = (version: Version, name: string) =>
+    void history.leaveFor(version, draft).then(
+      (edits) => write(edits) && plainToast(`Restored ${name}. What you had is in the history.`),
+      () => toast(`Nothing was restored, because your present files could not be kept. ${NO_STORAGE}`, 'failed'),
+    )
+  return (
+    versions && (
+      <VersionBrowser
+        title="History of this draft"
+        note={NOTE}
+        empty={`This draft has no earlier version yet. ${NOTE}`}
+        {...{ versions, files, onClose }}
+        start={NOTHING}
+        active="lesson.md"
+        isEditing={canEdit(hold)}
+        onRestore={restore}
+      />
+    )
+  )
+}

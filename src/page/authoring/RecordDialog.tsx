@@ -1,0 +1,179 @@
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { extractActs, type Act } from '../../authoring/recording/acts.ts'
+import type { FittedCheck } from '../../authoring/recording/fit-check.ts'
+import { isHeldUp } from '../../authoring/recording/write-check.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { commandText } from '../../views/reducers/describe.ts'
+import { useRun } from '../lab/index.ts'
+import { Dialog } from '../design/Dialog.tsx'
+import { Button, toast } from '../design/index.ts'
+import { TextField } from '../panels/parts/fields.tsx'
+import type { OpenDraft } from './stores/open-draft.ts'
+import { addCheck, addExercise, addLinks } from './stores/record.ts'
+import { useDraft, useDraftState } from './context.ts'
+import styles from './Dialogs.module.css'
+
+const RESULTS = {
+  exercise: {
+    title: 'An exercise',
+    help: 'Ticked off when a learner does the same and gets the same statuses. Record it on the starter to show a failure.',
+  },
+  check: { title: 'A check', help: 'Repeats this, and expects the same responses. Record it on the solution.' },
+  link: { title: 'Links in the text', help: 'One for each request and fault, at the cursor in lesson.md.' },
+}
+type Result = keyof typeof RESULTS
+
+function actText(act: Act): string {
+  if (act.type !== 'http') return commandText(act)
+  const statuses = [...new Set(act.outcomes.map(({ status }) => status || 'no response'))].join(', ')
+  const body = act.request.body.replaceAll(/\s+/g, ' ')
+  return `${act.request.method} ${act.request.url.replace('http://', '')}${body && ` ${body}`}${act.times > 1 ? ` ×${act.times}` : ''} → ${statuses || 'waiting'}`
+}
+
+/** The last event of each run that has been used, so that the next recording begins after it. */
+const used = new WeakMap<OpenDraft, { runId: string; seq: number }>()
+
+/** What came after the last recording, with the faults that were still active. If nothing did, the last one again. */
+function proposed(acts: readonly Act[], seq: number): Act[] {
+  const isActive = (act: Act): boolean =>
+    act.type === 'arm' &&
+    !acts.some((other) => other.type === 'clear' && other.id === act.id && other.seq > act.seq && other.seq <= seq)
+  return acts.some((act) => act.seq > seq) ? acts.filter((act) => act.seq > seq || isActive(act)) : [...acts]
+}
+
+/** "Add from the lab": turns what the author has done in this run into an exercise, a check or links. */
+export function RecordDialog({ onClose }: { onClose(): void }) {
+  const draft = useDraft()
+  const { events, version, runId } = useRun((run) => run)
+  const acts = useMemo(() => (version < 0 ? [] : extractActs(events)), [events, version])
+  const isOfSolution = useDraftState(({ focus }) => focus.kind === 'solution')
+  const [chosen, setChosen] = useState(() => {
+    const last = used.get(draft)
+    return new Set(proposed(acts, last?.runId === runId ? last.seq : -1).map(({ seq }) => seq))
+  })
+  const [result, setResult] = useState<Result>(isOfSolution ? 'check' : 'exercise')
+  const [title, setTitle] = useState('')
+  const [hint, setHint] = useState('')
+  const [isWithheld, setWithheld] = useState(false)
+  const [limitsTime, setLimitsTime] = useState(false)
+  /** The acts with which the solution has failed. */
+  const [failed, setFailed] = useState('')
+  const choice = `${result} ${[...chosen].join()}`
+  const isForced = failed === choice
+  const [problem, setProblem] = useState('')
+  const [isBusy, setBusy] = useState(false)
+  const trial = useRef(new AbortController())
+  useEffect(() => () => trial.current.abort(), [])
+
+  async function add(): Promise<void> {
+    const wanted = acts.filter(({ seq }) => chosen.has(seq))
+    if (wanted.length === 0) throw new Error('Choose at least one thing that you did.')
+    if (result === 'link') await addLinks(draft, wanted)
+    else if (result === 'exercise') await addExercise(draft, wanted, title)
+    else {
+      trial.current = new AbortController()
+      const fitted = await addCheck(
+        draft,
+        wanted,
+        { title, hint, limitsTime, isWithheld, isForced },
+        trial.current.signal,
+      )
+      if (!fitted.passes && !isForced) {
+        setFailed(choice)
+        throw new Error('The solution fails this check. Did you record it on the starter?')
+      }
+      toast(aboutCheck(fitted), fitted.passes ? undefined : 'degraded')
+    }
+    used.set(draft, { runId, seq: wanted.at(-1)!.seq })
+    onClose()
+  }
+  const toggle = (seq: number) =>
+    setChosen(new Set(chosen.has(seq) ? [...chosen].filter((one) => one !== seq) : [...chosen, seq]))
+  if (acts.length === 0)
+    return (
+      <Dialog title="Add from the lab" isOpen onClose={onClose}>
+        Nothing has happened in this run yet. Press Run, send requests in the Requests panel, and inject faults on the
+        map or in the Faults panel. Then come back here to turn that into an exercise, a check or links.
+      </Dialog>
+    )
+  return (
+    <Dialog title="Add from the lab" isOpen onClose={onClose} size="md">
+      <form
+        className={styles.form}
+        onSubmit={(event) => {
+          event.preventDefault()
+          setBusy(true)
+          setProblem('')
+          add()
+            .catch((error: unknown) => setProblem(getErrorMessage(error)))
+            .finally(() => setBusy(false))
+        }}
+      >
+        <fieldset className={styles.acts}>
+          <legend>What you did in this run</legend>
+          {acts.map((act) => (
+            <label key={act.seq} title={actText(act)}>
+              <input type="checkbox" checked={chosen.has(act.seq)} onChange={() => toggle(act.seq)} />
+              <span>{actText(act)}</span>
+            </label>
+          ))}
+        </fieldset>
+        <fieldset className={styles.choices}>
+          <legend>Turn it into</legend>
+          {(Object.keys(RESULTS) as Result[]).map((one) => (
+            <label key={one}>
+              <input type="radio" name="result" checked={one === result} onChange={() => setResult(one)} />
+              {RESULTS[one].title}
+            </label>
+          ))}
+          <p>{RESULTS[result].help}</p>
+        </fieldset>
+        {result !== 'link' && (
+          <TextField
+            label={result === 'check' ? 'What must be true' : 'Title'}
+            value={title}
+            onChange={setTitle}
+            required
+            autoFocus
+          />
+        )}
+        {result === 'check' && (
+          <>
+            <TextField label="Hint for a learner who fails it" value={hint} onChange={setHint} required />
+            {acts.some((act) => chosen.has(act.seq) && isHeldUp(act)) && (
+              <label className={styles.option}>
+                <input type="checkbox" checked={limitsTime} onChange={() => setLimitsTime(!limitsTime)} />
+                Slow requests must not take much longer than here. Say so in your text.
+              </label>
+            )}
+            <label className={styles.option}>
+              <input type="checkbox" checked={isWithheld} onChange={() => setWithheld(!isWithheld)} />
+              Withhold it: only grading runs it, and learners never get it
+            </label>
+          </>
+        )}
+        <div className={styles.actions}>
+          <p role="alert">
+            {isBusy && result === 'check' ? 'Trying it on the solution, also with other names and numbers…' : problem}
+          </p>
+          <Button onPress={onClose}>Cancel</Button>
+          <Button variant="primary" type="submit" isDisabled={isBusy}>
+            {isForced ? 'Add it anyway' : 'Add'}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  )
+}
+
+function aboutCheck({ passes, fields, drawn, setUp }: FittedCheck): string {
+  if (!passes) return 'Added the check. Correct it, or the solution, until that passes.'
+  return [
+    'Added the check, which the solution passes.',
+    setUp.length > 0 && 'It first repeats your earlier steps, on which it depends.',
+    drawn.length > 0 && `It draws other values for ${drawn.map(({ key }) => `“${key}”`).join(', ')} on each seed.`,
+    !fields && 'It does not compare whole bodies, because the solution returned others.',
+  ]
+    .filter(Boolean)
+    .join(' ')
+}

@@ -1,0 +1,30 @@
+import { Link } from 'wouter'
+import { finishedWith } from '../shared/stores/progress/progress.ts'
+import { useAppStores, useProgress } from '../shared/hooks.tsx'
+import type { CoursePart } from './lesson-position.ts'
+import { getPathEnd } from './next-lesson.ts'
+import { findShortCourse } from './short-course.ts'
+import { TestedOut } from './TestedOut.tsx'
+import { usePathName } from './use-path-name.ts'
+
+/** Says so if the learner has finished the short course or this part, or has tested out of the part. */
+export function RecordLink({ part, className }: { part: CoursePart; className?: string | undefined }) {
+  const { cards } = useAppStores()
+  const byLesson = useProgress((progress) => progress.byLesson)
+  if (usePathName() === 'short' && finishedWith(findShortCourse(cards)!.cards, byLesson) !== null)
+    return (
+      <>
+        <p className={className}>
+          You have finished the short course.{' '}
+          <Link href={getPathEnd(true).path}>See your record, and what comes next</Link>
+        </p>
+        <TestedOut cards={part.cards} className={className} />
+      </>
+    )
+  if (finishedWith(part.cards, byLesson) === null) return <TestedOut cards={part.cards} className={className} />
+  return (
+    <p className={className}>
+      You have finished part {part.order}. <Link href={`/record/${part.id}`}>See its record</Link>
+    </p>
+  )
+}

@@ -1,0 +1,105 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { StorePorts } from '../../../shared/stores/ports.ts'
+import type { IsAsked } from '../../../practice/daily/stores/daily-review.ts'
+import type { Plan } from '../../../practice/daily/stores/schedule.ts'
+import type { AppStores } from '../../../shell/stores/stores.ts'
+import { readStudyDays, toLocalDay } from '../../../shared/stores/progress/study-days.ts'
+import type { UnfinishedSitting } from '../../../home/stores/find.ts'
+
+export interface UnfinishedState {
+  /** False until it is known whether any lesson is unfinished. */
+  isLoaded: boolean
+  /** The local date of the last refresh, such as 2027-01-03. */
+  today: string
+  /** The ids of the lessons that have edits and are not passed, whether or not they were checked. */
+  lessons: readonly string[]
+  sittings: readonly UnfinishedSitting[]
+  /** The ids of the lessons whose defence has begun and not ended. */
+  defences: readonly string[]
+  /** Today's review; null until it has been planned. */
+  review: Plan | 'failed' | null
+  /** Reads everything again, and never rejects. It plans the review only if it is given `isAsked`. */
+  refresh(this: void, isAsked?: IsAsked): Promise<void>
+  /**
+   * Refreshes now, every minute and after a new result, and reads the sittings' clocks every second. Returns a function
+   * that stops.
+   */
+  watch(this: void, isAsked?: IsAsked): () => void
+}
+
+type UnfinishedStore = StoreApi<UnfinishedState>
+
+const [SECOND, MINUTE] = [1000, 60_000]
+const NO_REVIEW: Plan = { today: [], more: [], postponed: 0, done: 0, next: null }
+
+/** [U114] Whatever the learner has left unfinished, or is due to do. */
+export const unfinishedOf = (app: AppStores): UnfinishedStore => app.storeOf(createUnfinished)
+
+function createUnfinished(app: AppStores, ports: StorePorts): UnfinishedStore {
+  let readSittings = (): UnfinishedSitting[] => []
+  let rounds = 0
+  const hasResults = (): boolean => Object.keys(app.progress.getState().byLesson).length > 0
+
+  /** [U18] A first visit downloads none of the code that looks for work. Beginning a sitting notes a day of study. */
+  async function hasBeenHere(): Promise<boolean> {
+    if (hasResults() || app.settings.getState().lastLesson !== '' || readStudyDays(ports.sittings).length > 0)
+      return true
+    return ((await ports.drafts.ids?.()) ?? []).length > 0
+  }
+
+  async function findWork(show: (found: Partial<UnfinishedState>) => boolean): Promise<void> {
+    if (!(await hasBeenHere())) return
+    const { findDefences, findEditedLessons, findSittings } = await import('../../../home/stores/find.ts')
+    show({ lessons: await findEditedLessons(app, ports), defences: findDefences(app, ports), isLoaded: true })
+    const read = await findSittings(app, ports)
+    if (show({ sittings: read() })) readSittings = read
+  }
+
+  /** Without results there is nothing to plan, and no need to download the reviews. */
+  const planReview = async (isAsked: IsAsked): Promise<Plan> =>
+    (hasResults() && (await (await app.dailyReview?.())?.plan(isAsked))) || NO_REVIEW
+
+  return createStore<UnfinishedState>((set, get) => ({
+    isLoaded: false,
+    today: toLocalDay(ports.now()),
+    lessons: [],
+    sittings: [],
+    defences: [],
+    review: null,
+    async refresh(isAsked) {
+      const round = ++rounds
+      const show = (found: Partial<UnfinishedState>): boolean => {
+        if (round === rounds) set(found)
+        return round === rounds
+      }
+      const progress = app.progress.getState()
+      if (!progress.loaded) await progress.load()
+      show({ today: toLocalDay(ports.now()) })
+      await Promise.all([
+        // The page itself reports code that it cannot load, and storage that it cannot read.
+        findWork(show)
+          .catch(() => {})
+          .then(() => show({ isLoaded: true })),
+        isAsked &&
+          planReview(isAsked).then(
+            (review) => show({ review }),
+            () => show({ review: 'failed' }),
+          ),
+      ])
+    },
+    watch(isAsked) {
+      let last = { minute: NaN, byLesson: {} }
+      let cancel = (): void => {}
+      const tick = (): void => {
+        // Midnight begins a minute too, in every time zone.
+        const now = { minute: Math.floor(ports.now() / MINUTE), byLesson: app.progress.getState().byLesson }
+        if (now.minute !== last.minute || now.byLesson !== last.byLesson) void get().refresh(isAsked)
+        else if (get().sittings.length > 0) set({ sittings: readSittings() })
+        last = now
+        cancel = ports.timers.after(SECOND, tick)
+      }
+      tick()
+      return () => cancel()
+    },
+  }))
+}

@@ -1,0 +1,40 @@
+import { ServerOff } from 'lucide-react'
+import { useAppStores } from '../../shared/hooks.tsx'
+import { InlineCode } from '../../design/InlineCode.tsx'
+import { Button } from '../../design/Button.tsx'
+import { Message } from '../../shared/Message.tsx'
+import { Opened } from '../../workbench/Opened.tsx'
+
+/** Shows the lab that a host on this machine runs from its own folder. */
+export function HostLoader() {
+  const { host, openHosted } = useAppStores()
+  if (openHosted === null) {
+    return (
+      <Message title="This page has no host" icon={<ServerOff />}>
+        <p>Start one, and open the address that it prints:</p>
+        <p>
+          <code>npx faultline host FOLDER</code>
+        </p>
+      </Message>
+    )
+  }
+  return (
+    <Opened
+      title={host ?? ''}
+      open={openHosted}
+      failed={(error, again) => (
+        <Message
+          title="The host’s lab cannot be shown"
+          icon={<ServerOff />}
+          action={
+            <Button variant="primary" onPress={again}>
+              Try again
+            </Button>
+          }
+        >
+          <InlineCode text={error.message} />
+        </Message>
+      )}
+    />
+  )
+}

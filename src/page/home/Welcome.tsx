@@ -1,0 +1,67 @@
+import { Link } from 'wouter'
+import { useAppStores } from '../shared/hooks.tsx'
+import { useSchoolSlots } from '../shared/school-slots.ts'
+import { lengthText, summariseProgress } from '../course/next-lesson.ts'
+import { listPaths } from '../course/paths.ts'
+import { RecordedRun } from '../course/RecordedRun.tsx'
+import { findShortCourse } from '../course/short-course.ts'
+import { StartButton } from '../course/StartButton.tsx'
+import { useNextLesson } from '../course/use-path.ts'
+import styles from './Welcome.module.css'
+
+/** The top of the first page, for a visitor who has not begun. */
+export function Welcome() {
+  const { title, summary, host, school } = useAppStores()
+  const first = useNextLesson()
+  const { agenda, nextStep } = useSchoolSlots()
+  return (
+    <div className={styles.hero}>
+      <div>
+        <h1 className={styles.title}>{title === '' ? <>Learn microservices by breaking&nbsp;them</> : title}</h1>
+        <p className={styles.lede}>
+          {summary !== '' ? (
+            summary
+          ) : (
+            <>
+              Build real FastAPI services and run them as a small cluster{' '}
+              {host === null ? 'in this tab' : 'on this computer'}. Cut the network between them, and prove that they
+              recover.
+            </>
+          )}
+        </p>
+        <p className={styles.audience}>
+          {title === '' && 'For people who know some Python. '}
+          <Length />{' '}
+          {school ? (
+            <Link href="/school">a signed certificate</Link>
+          ) : (
+            <Link href="/certificate">a certificate of self-study</Link>
+          )}
+          .
+          {title === '' && !school ? ' Free, with no account and nothing to install.' : ' There is nothing to install.'}
+        </p>
+        {nextStep ??
+          (first !== undefined && (
+            <div className={styles.start}>
+              <StartButton first={first} />
+              <span>
+                {first.title}
+                <small>The first lesson takes {first.minutes} min</small>
+              </span>
+            </div>
+          ))}
+      </div>
+      {agenda ?? <RecordedRun />}
+    </div>
+  )
+}
+
+/** Begins a sentence that ends with the certificate. It names the shortest path. */
+function Length() {
+  const { cards } = useAppStores()
+  const short = findShortCourse(cards)
+  if (short)
+    return `Take the short course in about ${lengthText(summariseProgress(short.cards, {}).minutes)}, or go on to`
+  const [shortest] = listPaths(cards)
+  return shortest ? `${shortest.name === 'core' ? 'The core path has ' : ''}${shortest.length}, and` : 'It ends with'
+}

@@ -1,0 +1,59 @@
+import type { Lesson, LessonCard } from '../../shared/stores/contract.ts'
+import { hasUnfinishedDefence } from '../../practice/defence/stores/saved-defence.ts'
+import { loadDraft } from '../../lab/stores/saving/autosave.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
+import { isComplete, type ProgressStore } from '../../shared/stores/progress/progress.ts'
+import type { Standing } from '../../sittings/stores/clock.ts'
+import type { Seat } from '../../sittings/stores/open.ts'
+import { awaitsResult, KeptSitting, TODAY } from '../../sittings/stores/saved-sitting.ts'
+
+export interface Course {
+  cards: readonly LessonCard[]
+  progress: ProgressStore
+  loadLesson(id: string): Promise<Lesson>
+  seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
+}
+
+/** A drill, an exam or the incident of the day that has no result yet. */
+export type UnfinishedSitting = Standing & { lessonId: string; isDaily: boolean }
+
+/** The lesson of a drill or an exam is there to play with, so edits in it begin nothing. */
+export async function findEditedLessons({ cards, progress }: Course, ports: StorePorts): Promise<string[]> {
+  const { byLesson } = progress.getState()
+  const ids = cards.filter(({ id, isSitting }) => !isSitting && !isComplete(byLesson[id])).map(({ id }) => id)
+  const loaded = await Promise.all(ids.map((id) => loadDraft(id, ports)))
+  return ids.filter((_, i) => Object.keys(loaded[i]!.draft?.edits ?? {}).length > 0)
+}
+
+export const findDefences = ({ cards }: Course, { sittings }: StorePorts): string[] =>
+  cards.map(({ id }) => id).filter((id) => hasUnfinishedDefence(sittings, id))
+
+/** Returns a function that says where each of them stands at the moment. A school keeps its exams' clocks itself. */
+export async function findSittings(app: Course, ports: StorePorts): Promise<() => UnfinishedSitting[]> {
+  const daily = app.cards.find((card) => card.daily)
+  const places = [
+    ...app.cards
+      .filter(({ isSitting, isExam }) => isSitting && !(isExam && ports.school))
+      .map(({ id }) => ({ lessonId: id, isDaily: false })),
+    ...(daily ? [{ lessonId: daily.id, isDaily: true }] : []),
+  ].filter(({ lessonId, isDaily }) => {
+    const kept = new KeptSitting(ports.sittings, isDaily ? TODAY : lessonId).read()
+    return kept !== null && awaitsResult(kept.record)
+  })
+  const readers = await Promise.all(places.map(({ lessonId, isDaily }) => openReader(app, lessonId, isDaily)))
+  return () =>
+    places.flatMap((place, i) => {
+      const standing = readers[i]!()
+      return standing ? { ...place, ...standing } : []
+    })
+}
+
+/** The time limit is in the lesson. A sitting is shown even if that cannot be downloaded. */
+async function openReader(app: Course, lessonId: string, isDaily: boolean): Promise<() => Standing | null> {
+  try {
+    const seat = await app.seatAt(await app.loadLesson(lessonId), isDaily)
+    return () => seat?.standing() ?? null
+  } catch {
+    return () => ({ state: 'unknown' })
+  }
+}

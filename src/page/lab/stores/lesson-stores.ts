@@ -1,0 +1,108 @@
+import type { StoreApi } from 'zustand/vanilla'
+import type { BreaksStore } from '../../playground/breaks/stores/state.ts'
+import type { ChecksStore } from './checks.ts'
+import type { ExperimentsStore } from './experiments.ts'
+import type { FileContent, Files, LeftOut, Lesson, RunLink } from '../../shared/stores/contract.ts'
+import type { StartingPoints } from '../../lesson/stores/milestones.ts'
+import type { PackagesStore } from '../../playground/packages/stores/packages.ts'
+import type { Autosave } from './saving/autosave.ts'
+import type { OpenProject } from '../../playground/stores/types.ts'
+import type { ReplayStatus } from './replay.ts'
+import type { RunStore } from './run/state.ts'
+import type { ShareOptions } from './share-options.ts'
+import type { SittingStore } from '../../sittings/stores/state.ts'
+import type { TerminalStore } from '../../panels/terminal/stores/terminal.ts'
+import type { TrialRunner } from './trial-run.ts'
+import type { UiStore } from './ui.ts'
+import type { VersionsStore } from '../../workbench/versions/stores/versions.ts'
+import type { WorkspaceStore } from './workspace.ts'
+
+/** Everything that exists while a lesson is open. */
+export interface LessonStores {
+  lesson: Lesson
+  workspace: WorkspaceStore
+  autosave: Autosave
+  run: RunStore
+  checks: ChecksStore
+  ui: UiStore
+  /** Only during and after a drill or an exam. */
+  sitting?: SittingStore
+  /** Only in the learner's own work on a milestone that continues another. */
+  beginnings?: StartingPoints
+  /** Only available in the learner's own work on a lesson. */
+  tryOut?: TrialRunner
+  /** The files of each Check. Only in the learner's own work on a lesson. Loaded when first used. */
+  versions?: () => Promise<VersionsStore>
+  /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
+  experiments?: () => Promise<ExperimentsStore>
+  /** "Find what breaks". Only in a project of the learner's own. Loaded when first used; the same promise from then on. */
+  breaks?: () => Promise<BreaksStore>
+  /** Loaded when first used; the same object from then on. */
+  terminal(): Promise<TerminalStore>
+  /** The shared run that the page shows; null in the learner's own work. */
+  shared: SharedRunView | null
+  /** The folder that contains these files; null in a lesson. */
+  folder: OpenFolder | null
+  /** Only in a project of the playground. */
+  playground?: OpenProject
+  /** Only in a project, a folder, or a link to either. */
+  packages?: PackagesStore
+  /** The workspace as a project for the learner's own machine, by path. */
+  project(): Promise<Files>
+  /** The files that the lab gets, where they are not simply those of the workspace. */
+  labFiles?(): Files
+  /** Takes the place of downloading the project. */
+  download?(): void
+  /** Returns the path of a link to the moment in view. Rejects with an error that has a `help`. */
+  share(options?: ShareOptions): Promise<string>
+  /** The lesson that the files come from, if that is not `lesson`; null if they are all the user's own. */
+  published?: Lesson | null
+  /** Ends the run and saves unsaved edits. */
+  dispose(): Promise<void>
+}
+
+export interface FolderConflict {
+  path: string
+  /** The folder's text; null where another program has deleted the file. */
+  theirs: FileContent | null
+}
+
+export interface FolderState {
+  /** Files that both the page and another program have changed. The learner chooses a version. */
+  conflicts: readonly FolderConflict[]
+  /** Files that are in the folder but not in the lab. */
+  left: readonly LeftOut[]
+}
+
+export interface OpenFolder {
+  name: string
+  store: StoreApi<FolderState>
+  /** Adds a first service to a folder without a lab. */
+  addFirstFiles(): Promise<void>
+}
+
+export interface SharedState {
+  link: RunLink
+  /** The link was made on another edition of the lesson. */
+  otherLesson: boolean
+  /** The run was made with other versions of the sandbox's libraries. */
+  otherLibraries: boolean
+  arrival: ReplayStatus
+}
+
+/** Somebody else's run. Nothing of it is stored unless the learner takes it over. */
+export interface SharedRunView {
+  store: StoreApi<SharedState>
+  /** Counts the learner's own edited files that taking over this run would replace. */
+  ownEdits(): Promise<number>
+  /** Makes the shared files the learner's own work. Returns '' or, in words for the learner, why that is impossible. */
+  takeOver(): Promise<string>
+}
+
+/** [PG22] What the course has published of the open files. Nothing in it is a secret. */
+export const publishedOf = ({ lesson, published = lesson }: Pick<LessonStores, 'lesson' | 'published'>): unknown =>
+  published
+
+/** Whether the files are a project of the learner's own, in a folder or in the playground, and not a lesson's. */
+export const isOwnProject = ({ folder, playground }: Pick<LessonStores, 'folder' | 'playground'>): boolean =>
+  folder !== null || playground !== undefined

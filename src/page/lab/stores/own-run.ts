@@ -1,0 +1,181 @@
+import { getHelpLimit } from '../../../contract/help.ts'
+import type { Lesson } from '../../../contract/lesson.ts'
+import { buildStarterFiles } from '../../../contract/milestones.ts'
+import type { Preparation } from '../../../contract/runtime.ts'
+import type { BreaksStore } from '../../playground/breaks/stores/state.ts'
+import { hasFailed } from '../../shared/stores/progress/check-summary.ts'
+import { createChecks, type ChecksControl, type ChecksInputs, type ChecksState } from './checks.ts'
+import type { ExperimentsStore } from './experiments.ts'
+import { computeFileEdits } from '../../shared/stores/files.ts'
+import { followRuns, onChange } from './follow-runs.ts'
+import { isStarting, type RunStore } from './run/state.ts'
+import { pastMoment } from './run/time-travel.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
+import type { LessonStores } from './lesson-stores.ts'
+import type { TrialRunner } from './trial-run.ts'
+import { resolveRuntimeChoice } from './runtime-choice.ts'
+import { createRun, type RunControl } from './run/index.ts'
+import type { SettingsStore } from '../../shared/stores/settings.ts'
+import { createUi, type UiStore } from './ui.ts'
+import type { Loss, WorkspaceStore } from './workspace.ts'
+import { collectBreakpoints, followBreakpoints } from './breakpoints.ts'
+
+interface OwnRun extends Pick<LessonStores, 'experiments'> {
+  breaks: NonNullable<LessonStores['breaks']>
+  run: RunControl
+  checks: ChecksControl
+  ui: UiStore
+  tryOut: TrialRunner
+  dispose(): void
+}
+
+interface OwnRunInputs extends ChecksInputs {
+  /** Whose code the files are, if the page may look for mistakes in it. */
+  locatesIn?: 'lesson' | 'project'
+}
+
+/**
+ * Creates the run, the checks and the view for files that the learner edits. The learner chooses where they run. Edits
+ * reach both the run and the checks.
+ */
+export function openOwnRun(
+  workspace: WorkspaceStore,
+  inputs: OwnRunInputs,
+  settings: SettingsStore,
+  ports: StorePorts,
+): OwnRun {
+  const { lesson, files } = inputs
+  /** After a place was unavailable, it is not tried again until the learner chooses a place. */
+  const place = () =>
+    run.store.getState().fallback === null ? resolveRuntimeChoice(settings.getState(), lesson) : 'local'
+  const own =
+    ports.runtimeFor === undefined
+      ? ports
+      : { ...ports, runtime: ports.runtimeFor(place, (fallback) => run.store.setState({ fallback })) }
+  const run: RunControl = createRun(
+    {
+      lessonId: lesson.id,
+      seed: lesson.seeds[0] ?? 1,
+      files,
+      starterLab: ports.findBuiltLab?.(lesson.start),
+      breakpoints: () => collectBreakpoints(ui, files()),
+      past: () => pastMoment(ui.getState(), run.store.getState()),
+      isAwaitingCheck() {
+        const { status, results } = checks.store.getState()
+        return status === 'running' && results.length === 0
+      },
+    },
+    own,
+  )
+  const { backgroundWork } = ports
+  const preparation = (): Preparation => {
+    const { isHidden, isBatteryLow } = backgroundWork?.getState() ?? {}
+    if (isHidden) return 'none'
+    return settings.getState().checksAhead && !isBatteryLow ? 'run' : 'boot'
+  }
+  const checks: ChecksControl = createChecks({ ...inputs, preparation }, own)
+  const ui = createUi()
+  const closing = new AbortController()
+  let breaks: Promise<BreaksStore> | undefined
+  const locate = async (): Promise<void> => {
+    const { locatesIn } = inputs
+    if (!locatesIn || !ports.locate || !canLocate(lesson, locatesIn, checks.store.getState())) return
+    const { request } = checks.store.getState()
+    checks.store.setState({ locating: { location: null, isOver: false } })
+    const { startLocating } = await import('./locating.ts')
+    const given = { lesson, isProject: locatesIn === 'project', checks: checks.store, ui }
+    if (request === checks.store.getState().request)
+      startLocating({ ...given, mayRunAhead: () => preparation() === 'run' }, own, closing.signal)
+  }
+  const unsubscribe = [
+    // The page itself reports code that it cannot load.
+    onChange(
+      checks.store,
+      (state) => state.status,
+      () => void locate().catch(() => checks.store.setState({ locating: null })),
+    ),
+    onChange(
+      workspace,
+      (state) => state.files,
+      () => {
+        run.filesChanged()
+        checks.filesChanged()
+      },
+    ),
+    workspace.subscribe(({ lost }, before) => {
+      const loss = lost.at(-1)
+      if (loss && !before.lost.includes(loss) && replacesCode(loss)) ui.setState({ isFailureObsolete: true, help: {} })
+    }),
+    onChange(
+      run.store,
+      // A lab that is waiting for the sandbox comes first.
+      (state) => state.boot?.phase === 'ready' && !isStarting(state),
+      (isLoaded) => {
+        if (isLoaded) checks.sandboxLoaded(Object.keys(computeFileEdits(lesson.start, files())).length > 0)
+      },
+    ),
+    onChange(settings, (state) => state.checksAhead, checks.preparationChanged),
+    ...(backgroundWork ? [backgroundWork.subscribe(checks.preparationChanged)] : []),
+    ...followRuns(run.store, checks.store, ui),
+    ...followBreakpoints(run.store, ui, files),
+    onChange(
+      settings,
+      (state) => resolveRuntimeChoice(state, lesson),
+      () => {
+        const { status } = run.store.getState()
+        run.store.setState({ fallback: null, ...(status === 'failed' ? { status: 'idle', failure: null } : {}) })
+      },
+    ),
+  ]
+  return {
+    run,
+    checks,
+    ui,
+    ...(ports.experiments === undefined
+      ? {}
+      : { experiments: laterExperiments(workspace, run.store, ports.experiments) }),
+    breaks: () =>
+      (breaks ??= import('../../playground/breaks/stores/breaks.ts').then(({ createBreaks }) =>
+        createBreaks({ ...inputs, workspace, run, ui, closed: closing.signal }, own),
+      )),
+    tryOut: async (trial) => (await import('./trial-run.ts')).tryOut(trial, lesson, files(), own),
+    dispose() {
+      for (const stop of unsubscribe) stop()
+      closing.abort()
+      run.dispose()
+      checks.dispose()
+    },
+  }
+}
+
+const replacesCode = ({ how, before }: Loss): boolean =>
+  how !== 'deleting' && Object.values(before).some((content) => content !== null)
+
+/** There has to be Python of the learner's that starts, and fails a check. */
+function canLocate(
+  lesson: Lesson,
+  locatesIn: OwnRunInputs['locatesIn'],
+  { status, results, request }: ChecksState,
+): boolean {
+  if (status !== 'done' || !hasFailed({ results }) || results.some(({ notStarted }) => notStarted)) return false
+  const written = computeFileEdits(locatesIn === 'lesson' ? buildStarterFiles(lesson) : {}, request!.run.files)
+  return getHelpLimit(lesson) !== 'hint' && Object.keys(written).some((path) => path.endsWith('.py'))
+}
+
+/** Loads the code for experiments on first use. If that fails, the next call tries again. */
+function laterExperiments(
+  workspace: WorkspaceStore,
+  run: RunStore,
+  load: NonNullable<StorePorts['experiments']>,
+): () => Promise<ExperimentsStore> {
+  let opening: Promise<ExperimentsStore> | null = null
+  const open = async (): Promise<ExperimentsStore> => {
+    const [{ createExperiments }, tools] = await Promise.all([import('./experiments.ts'), load()])
+    return createExperiments(workspace, run, tools)
+  }
+  return () =>
+    (opening ??= open().catch((error: unknown) => {
+      opening = null
+      throw error
+    }))
+}

@@ -1,0 +1,14 @@
+import { applyEdits, computeFileEdits, gradedFiles, type Lesson } from '../../../shared/stores/contract.ts'
+import type { Draft } from '../../../shared/stores/storage/types.ts'
+
+/**
+ * [D17] Brings a milestone's draft up to the present edition, without changing any file that belongs to the learner.
+ * Their design also rests on files that they have not edited, such as the one that chooses the database.
+ */
+export function keepDesign(lesson: Lesson, draft: Draft | null): Draft | null {
+  if (!lesson.milestone || draft?.start === undefined || Object.keys(draft.edits).length === 0) return draft
+  const kept = computeFileEdits(lesson.start, gradedFiles(lesson, draft.start).files)
+  const current = Object.fromEntries(Object.keys(kept).map((path) => [path, lesson.start[path] ?? null]))
+  // The changes to these files count as known, so they are not offered as corrections.
+  return { ...draft, edits: { ...kept, ...draft.edits }, start: applyEdits(draft.start, current) }
+}

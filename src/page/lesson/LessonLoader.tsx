@@ -1,0 +1,60 @@
+import { useCallback, useEffect, useState } from 'react'
+import { CloudOff } from 'lucide-react'
+import type { Lesson } from '../../contract/lesson.ts'
+import type { RunLink } from '../../contract/link.ts'
+import { useAppStores } from '../shared/hooks.tsx'
+import { Button } from '../design/Button.tsx'
+import { EarlyLesson } from './early/EarlyLesson.tsx'
+import { Message } from '../shared/Message.tsx'
+import { NotFound } from '../shared/NotFound.tsx'
+import { Opened } from '../workbench/Opened.tsx'
+
+/** Loads a lesson and opens it, or opens a shared run of it. */
+export function LessonLoader({ id, link }: { id: string; link?: RunLink }) {
+  const { cards, loadLesson, openLesson } = useAppStores()
+  const known = cards.find((card) => card.id === id)
+  const open = useCallback(async () => openLesson(await loadLesson(id, link), link), [id, link, loadLesson, openLesson])
+  const text = useText(id)
+  if (known === undefined) return <NotFound what={link === undefined ? 'This lesson' : 'The lesson of this link'} />
+  return (
+    <Opened
+      title={known.title}
+      open={open}
+      // The banner of a shared run would move the early text.
+      {...(link === undefined && { early: <EarlyLesson id={id} title={known.title} lesson={text} /> })}
+      failed={(error, again) => (
+        <Message
+          title="The lesson could not be loaded"
+          icon={<CloudOff />}
+          action={
+            <Button variant="primary" onPress={again}>
+              Try again
+            </Button>
+          }
+        >
+          <p>Check the connection to the server that this page came from.</p>
+          <p>{error.message}</p>
+        </Message>
+      )}
+    />
+  )
+}
+
+/** Returns the lesson once it has loaded. A failure is reported by the code that opens the lesson. */
+function useText(id: string): Lesson | null {
+  const { loadLesson } = useAppStores()
+  const [lesson, setLesson] = useState<Lesson | null>(null)
+  useEffect(() => {
+    let left = false
+    loadLesson(id).then(
+      (loaded) => {
+        if (!left) setLesson(loaded)
+      },
+      () => {},
+    )
+    return () => {
+      left = true
+    }
+  }, [id, loadLesson])
+  return lesson
+}

@@ -1,0 +1,29 @@
+import { canEdit, useChecks, useLessonStores, useWorkspace } from '../../lab/index.ts'
+import { isComplete, hasPassed } from '../../shared/stores/progress/progress.ts'
+import { passedEarlier } from '../stores/passed-earlier.ts'
+import { useProgress } from '../../shared/hooks.tsx'
+import { Button } from '../../design/index.ts'
+import { useCommand } from '../../workbench/commands/use-command.ts'
+import styles from './VersionButtons.module.css'
+
+/** [U59] Leads to the versions that Check has kept, once there can be any. */
+export function VersionButtons() {
+  const { lesson, versions } = useLessonStores()
+  const command = useCommand()
+  const progress = useProgress(({ byLesson }) => byLesson[lesson.id])
+  const isPassing = useChecks(hasPassed)
+  const mayGoBack = useWorkspace((workspace) => canEdit(workspace.hold) && !passedEarlier(progress, workspace))
+  if (versions === undefined || !progress?.total) return null
+  return (
+    <span className={styles.buttons}>
+      {isComplete(progress) && mayGoBack && !isPassing && (
+        <Button size="sm" onPress={() => command('last-passing')}>
+          Back to my last passing version
+        </Button>
+      )}
+      <Button size="sm" variant="quiet" onPress={() => command('versions')}>
+        Your versions…
+      </Button>
+    </span>
+  )
+}

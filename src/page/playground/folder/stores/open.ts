@@ -1,0 +1,77 @@
+import { createStore } from 'zustand/vanilla'
+import { setUpForChecks } from '../../breaks/stores/set-up.ts'
+import { selectPytestFiles, selectServiceFiles, selectTextFiles, type Folder } from '../../../shared/stores/contract.ts'
+import { computeFileEdits } from '../../../shared/stores/files.ts'
+import type { FolderState, LessonStores } from '../../../lab/stores/lesson-stores.ts'
+import { openOwnRun } from '../../../lab/stores/own-run.ts'
+import { openPackages } from '../../packages/stores/packages.ts'
+import type { StorePorts } from '../../../shared/stores/ports.ts'
+import { contextFolder } from '../../../../lab/reload/affected-services.ts'
+import type { SettingsStore } from '../../../shared/stores/settings.ts'
+import { buildSharePath } from '../../../workbench/share/stores/share-link.ts'
+import { lazyTerminal } from '../../../panels/terminal/stores/lazy-terminal.ts'
+import { createWorkspace } from '../../../lab/stores/workspace.ts'
+import { syncFolder, withUnwritten } from './sync.ts'
+import { chooseInitialFiles, toLinkBaseLesson, folderToLesson } from './lesson.ts'
+
+/** Opens a folder of the learner's machine and keeps it in step with the page. */
+export async function openFolder(folder: Folder, settings: SettingsStore, ports: StorePorts): Promise<LessonStores> {
+  const { files: found, left } = await folder.read()
+  const { lab } = await ports.readLab(selectServiceFiles(found))
+  const lesson = folderToLesson(folder.name, found, lab?.services.map(contextFolder))
+  const { files: begun, known } = withUnwritten(found, ports.folderJournal.read(folder.id))
+  const workspace = createWorkspace(lesson, {
+    lessonId: lesson.id,
+    version: 0,
+    edits: computeFileEdits(found, begun),
+    open: lesson.open,
+    active: lesson.open[0] ?? '',
+  })
+  const store = createStore<FolderState>()(() => ({ conflicts: [], left }))
+  const autosave = syncFolder(folder, workspace, known, (conflicts) => store.setState({ conflicts }), ports)
+  const all = () => workspace.getState().files
+  const files = () => selectServiceFiles(all())
+  const checks = () => selectPytestFiles(all())
+  const setUp = setUpForChecks(ports)
+  const own = openOwnRun(
+    workspace,
+    { lesson, files, checks, setUp, onVerdict: () => {}, locatesIn: 'project' },
+    settings,
+    ports,
+  )
+  const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
+
+  return {
+    lesson,
+    workspace,
+    autosave,
+    run: own.run.store,
+    checks: own.checks.store,
+    ui: own.ui,
+    breaks: own.breaks,
+    shared: null,
+    ...(own.experiments ? { experiments: own.experiments } : {}),
+    folder: {
+      name: folder.name,
+      store,
+      async addFirstFiles() {
+        const first = await ports.folders.firstFiles()
+        for (const [path, text] of Object.entries(first))
+          if (all()[path] === undefined) workspace.getState().add(path, text)
+        const open = chooseInitialFiles(first)
+        workspace.setState({ open, active: open[0] ?? '' })
+      },
+    },
+    ...packages.stores,
+    terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
+    project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, files()),
+    published: null,
+    share: (options) =>
+      buildSharePath(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports, options, null),
+    async dispose() {
+      packages.dispose()
+      own.dispose()
+      await autosave.dispose()
+    },
+  }
+}

@@ -1,0 +1,121 @@
+import { createStore } from 'zustand/vanilla'
+import { contextFolder } from '../../../lab/reload/affected-services.ts'
+import { setUpForChecks } from '../breaks/stores/set-up.ts'
+import { showRecording } from '../breaks/stores/show-recording.ts'
+import {
+  selectPytestFiles,
+  findLabFile,
+  selectServiceFiles,
+  selectTextFiles,
+  type Lesson,
+  type RunLink,
+} from '../../shared/stores/contract.ts'
+import { applyEdits } from '../../shared/stores/files.ts'
+import { toLinkBaseLesson, folderToLesson } from '../folder/stores/lesson.ts'
+import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
+import { openOwnRun } from '../../lab/stores/own-run.ts'
+import { openPackages } from '../packages/stores/packages.ts'
+import { autosaveWorkspace, loadDraft } from '../../lab/stores/saving/autosave.ts'
+import type { StorePorts } from '../../shared/stores/ports.ts'
+import type { SettingsStore } from '../../shared/stores/settings.ts'
+import { buildRunLink, writeSharePath } from '../../workbench/share/stores/share-link.ts'
+import type { ShareOptions } from '../../lab/stores/share-options.ts'
+import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
+import { createWorkspace } from '../../lab/stores/workspace.ts'
+import { takeForkedRun } from './forked-run.ts'
+import { toDraftId } from './ids.ts'
+import { loadProjectOrigin, type LoadLesson } from './origin.ts'
+import { projectLink } from './project-link.ts'
+import { tidyName } from './projects.ts'
+import type { ProjectCard, Projects } from './types.ts'
+
+const NOT_HERE =
+  'This browser has no such project. A project is stored only in the browser that created it: to open it in another one, press Share in the project and use that link.'
+
+interface Playground {
+  projects: Projects
+  loadLesson: LoadLesson
+  settings: SettingsStore
+  ports: StorePorts
+}
+
+/**
+ * Opens a project of the playground and starts its lab. It is saved like the work on a lesson whose files are the
+ * project's first ones.
+ */
+export async function openProject(id: string, playground: Playground): Promise<LessonStores> {
+  const { projects, settings } = playground
+  const storage = await playground.ports.projects()
+  const project = await storage.read(id)
+  if (project === null) throw new Error(NOT_HERE)
+  const { files: start, ...about } = project
+  const { draft, stored, problem } = await loadDraft(toDraftId(id), { ...playground.ports, drafts: storage.drafts })
+  const current = { ...about, files: applyEdits(start, draft?.edits ?? {}) }
+  const origin = await loadProjectOrigin(current, playground.loadLesson, playground.ports)
+  const ports = { ...origin.ports, drafts: storage.drafts }
+  const { lab } = await ports.readLab(selectServiceFiles(start))
+  const lesson: Lesson = {
+    ...folderToLesson(project.name, start, lab?.services.map(contextFolder)),
+    ...origin.kept,
+    id: toDraftId(project.id),
+    part: { id: 'playground', title: 'Playground', order: 0 },
+  }
+  const workspace = createWorkspace(lesson, draft)
+  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
+  const from = { stored, restored: draft !== stored, tab: ports.newId() }
+  const autosave = autosaveWorkspace(lesson, workspace, from, ports)
+  const files = () => selectServiceFiles(workspace.getState().files)
+  const checks = () => selectPytestFiles(workspace.getState().files)
+  const setUp = setUpForChecks(ports)
+  const own = openOwnRun(
+    workspace,
+    { lesson, files, checks, setUp, onVerdict: () => {}, locatesIn: 'project' },
+    settings,
+    ports,
+  )
+  const card = createStore<ProjectCard>()(() => about)
+  const { published } = origin
+  const share = async (run: RunLink | { seed: number }, options?: ShareOptions) => {
+    const links = await ports.links()
+    const now = { ...card.getState(), files: workspace.getState().files }
+    const events = 'commands' in run ? own.run.store.getState().events : []
+    return writeSharePath(projectLink(now, run, own.ui.getState(), links), { published, events }, ports, options)
+  }
+  const forked = takeForkedRun(id)
+  const starts = forked === undefined && findLabFile(files()) !== undefined
+  if (forked !== undefined) void showRecording(forked.recording, forked.request, own.run, own.ui)
+  const packages = openPackages({ workspace, run: own.run.store, files, starts }, ports)
+
+  return {
+    lesson,
+    workspace,
+    autosave,
+    run: own.run.store,
+    checks: own.checks.store,
+    ui: own.ui,
+    breaks: own.breaks,
+    shared: null,
+    folder: null,
+    playground: {
+      card,
+      shareFiles: (options) => share({ seed: own.run.store.getState().seed }, options),
+      async rename(name) {
+        await projects.rename(project.id, name)
+        card.setState({ name: tidyName(name) })
+      },
+    },
+    ...(own.experiments ? { experiments: own.experiments } : {}),
+    ...packages.stores,
+    terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
+    project: () =>
+      ports.projectOf({ ...lesson, title: card.getState().name, checks: selectTextFiles(checks()) }, files()),
+    published,
+    share: async (options) =>
+      share(await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports), options),
+    async dispose() {
+      packages.dispose()
+      own.dispose()
+      await autosave.dispose()
+    },
+  }
+}

@@ -1,0 +1,29 @@
+import { plural } from '../../../lib/plural.ts'
+import type { TestRun } from './stores/lab.ts'
+import { Mark } from '../../design/Mark.tsx'
+import styles from './Defence.module.css'
+
+export const isPassing = ({ problem, passed, failed }: TestRun): boolean =>
+  problem === '' && failed.length === 0 && passed.length > 0
+
+/** How the candidate's tests fare on their own code. */
+export function TestResults({ answer, isStale }: { answer: TestRun; isStale: boolean }) {
+  const { problem, passed, failed } = answer
+  const count = passed.length + failed.length
+  return (
+    <div className={styles.results}>
+      <p>
+        <Mark meaning={isPassing(answer) ? 'healthy' : 'failed'} />{' '}
+        <b>{count === 0 ? 'No test ran.' : `${passed.length} of ${plural(count, 'test')} passed on your code.`}</b>
+        {isStale && ' You have edited the file since.'}
+      </p>
+      {problem !== '' && <pre>{problem}</pre>}
+      {failed.map(([name, message]) => (
+        <pre key={name}>
+          <b>{name}</b>
+          {`\n${message}`}
+        </pre>
+      ))}
+    </div>
+  )
+}

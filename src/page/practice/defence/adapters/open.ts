@@ -1,0 +1,15 @@
+import { createDefences, type Defences } from '../stores/defences.ts'
+import type { StorePorts } from '../../../shared/stores/ports.ts'
+import type { AppStores } from '../../../shell/stores/stores.ts'
+import { openDefenceLab } from './lab.ts'
+
+const SOURCES = import.meta.glob<string>('../../../../../python/{authoring,locate,defence}/*.py', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
+const PROGRAM = Object.fromEntries(Object.entries(SOURCES).map(([path, text]) => [path.split('/').at(-1)!, text]))
+
+export const openDefences = (stores: AppStores, ports: StorePorts): Defences =>
+  createDefences(stores, { ...ports, openLab: (lesson, files) => openDefenceLab(lesson, files, PROGRAM, ports) })

@@ -1,0 +1,29 @@
+import type { Subject } from '../../../../checks/defence/subject.ts'
+import type { Action } from '../../../../contract/review.ts'
+import { runTrials } from '../../../../course/review/trial.ts'
+import { computeFileEdits, type LabEvent, type Lesson, type RunLink } from '../../../shared/stores/contract.ts'
+import type { StorePorts } from '../../../shared/stores/ports.ts'
+import { extractCommands } from '../../../lab/stores/run/past-run.ts'
+
+/** Runs a proof, and returns what it has done to the lab as a run that the page can replay. */
+export async function linkToProof(
+  lesson: Lesson,
+  { runtime, run, world }: Subject,
+  proof: readonly Action[],
+  ports: Pick<StorePorts, 'links'>,
+): Promise<RunLink> {
+  let log: readonly LabEvent[] = []
+  const check: Subject['runtime']['check'] = (request, listener) =>
+    runtime.check(request, { ...listener, log: (id, seed, events) => listener.log(id, seed, (log = events)) }, world)
+  await runTrials({ check }, run, [proof])
+  const { computeFilesDigest, sandbox } = await ports.links()
+  return {
+    lesson: lesson.id,
+    start: computeFilesDigest(lesson.start),
+    edits: computeFileEdits(lesson.start, run.files),
+    seed: log.find((event) => event.kind === 'run.start')?.seed ?? run.seed,
+    sandbox,
+    commands: extractCommands(log),
+    until: log.at(-1)?.t ?? 0,
+  }
+}

@@ -1,0 +1,11 @@
+import { useEffect } from 'react'
+import { useAppStores } from './hooks.tsx'
+
+/** Sets the document's title to the name of the page and the course. '' stands for the course's own page. */
+export function useTitle(title: string): void {
+  const course = useAppStores().title
+  useEffect(() => {
+    document.title =
+      title === '' ? course || 'Faultline: microservices you can break' : `${title} · ${course || 'Faultline'}`
+  }, [title, course])
+}

@@ -1,0 +1,10 @@
+/** The pages around the lessons, in one chunk. */
+export { FolderLoader } from '../playground/folder/FolderLoader.tsx'
+export { GlossaryPage } from '../lesson/GlossaryPage.tsx'
+export { HostLoader } from '../device/places/HostLoader.tsx'
+export { HostQuestion } from '../device/places/HostQuestion.tsx'
+export { LinkLoader } from './LinkLoader.tsx'
+export { PartPage } from '../lesson/PartPage.tsx'
+export { PartReview } from '../practice/review/PartReview.tsx'
+export { ProgressPage } from '../home/ProgressPage.tsx'
+export { RecordPage } from '../certificates/RecordPage.tsx'

@@ -1,0 +1,22 @@
+import { minutesText } from '../../course/sitting/action-text.ts'
+import { MS } from '../../lib/time.ts'
+import type { Standing } from './stores/clock.ts'
+
+/** [U114] Says whether a sitting's clock runs, and what will start it. */
+export function sittingText(standing: Standing): string {
+  switch (standing.state) {
+    case 'running':
+      return `The clock is running, with ${minutesText(standing.left)} left.`
+    case 'paused': {
+      const { left, pauseLeft } = standing
+      const limit = pauseLeft === null ? '' : `, or by itself in ${minutesText(pauseLeft * MS)}`
+      return `Paused, with ${minutesText(left)} left. The clock runs again when you continue${limit}.`
+    }
+    case 'ended':
+      return 'It has ended. Open it to get your result.'
+    case 'outdated':
+      return 'The course has been updated since you began, so it cannot be resumed.'
+    case 'unknown':
+      return 'It could not be loaded, and its clock may be running.'
+  }
+}

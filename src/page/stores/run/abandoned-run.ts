@@ -1,9 +1,0 @@
-import type { LabEvent, Ns } from '../contract.ts'
-
-/** A run that the learner left by going back to an earlier moment. */
-export interface AbandonedRun {
-  events: readonly LabEvent[]
-  /** The end of the run, and the moment to which the learner went back. */
-  now: Ns
-  leftFor: Ns
-}

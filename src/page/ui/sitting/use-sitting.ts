@@ -1,6 +1,0 @@
-import { useStore } from 'zustand/react'
-import { useLessonStores } from '../../stores/index.ts'
-import type { SittingState } from '../../stores/sitting/state.ts'
-
-/** Only for components that are shown in a sitting. */
-export const useSitting = <T>(select: (state: SittingState) => T): T => useStore(useLessonStores().sitting!, select)

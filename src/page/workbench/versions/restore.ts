@@ -1,0 +1,31 @@
+import type { LessonStores } from '../../lab/index.ts'
+import type { Version } from './stores/types.ts'
+import type { VersionsStore } from './stores/versions.ts'
+import { offerUndo, type ShowToast } from '../commands/undo.ts'
+
+/** Restores a version, and offers to undo that. `name`: what to call it, such as "your last passing version". */
+export function restoreVersion(
+  stores: LessonStores,
+  store: VersionsStore,
+  version: Version,
+  name: string,
+  tell: ShowToast,
+): void {
+  const { workspace, ui } = stores
+  const outcome = store.getState().restore(version)
+  const proceed = () => restoreVersion(stores, store, version, name, tell)
+  if (outcome === 'unconfirmed') return ui.setState({ solutionQuestion: { use: 'version', proceed } })
+  if (outcome === 'same') return tell(`Your files are the same as ${name}.`)
+  if (outcome === 'held') return tell('Another tab is editing these files. Choose “Edit here” first.')
+  ui.getState().showSheet('code')
+  offerUndo(workspace, `Restored ${name}.`, tell)
+}
+
+/** [U59] "Back to my last passing version" */
+export async function restoreLastPassing(stores: LessonStores, tell: ShowToast): Promise<void> {
+  const store = await stores.versions!()
+  await store.getState().load()
+  const version = store.getState().versions.find(({ outcome }) => outcome === 'passed')
+  if (version === undefined) tell('No version of this lesson has passed all checks yet.')
+  else restoreVersion(stores, store, version, 'your last passing version', tell)
+}

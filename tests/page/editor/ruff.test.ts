@@ -1,0 +1,45 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { beforeAll, expect, it } from 'vitest'
+import { selectTextFiles } from '../../../src/contract/files.ts'
+import { overlay } from '../../../src/course/lesson/overlay.ts'
+import { configureRuff, type Ruff } from '../../../src/page/editor/python/ruff-rules.ts'
+import { readLessons } from '../../../tools/vite/lessons.ts'
+import { ROOT } from './pyright.ts'
+
+const FOLDER = path.join(ROOT, 'public', 'editor')
+let ruff: ReturnType<typeof configureRuff>
+beforeAll(async () => {
+  const module = (await import(/* @vite-ignore */ path.join(FOLDER, 'ruff.js'))) as Ruff
+  await module.default({ module_or_path: fs.readFileSync(path.join(FOLDER, 'ruff_wasm_bg.wasm')) })
+  ruff = configureRuff(module)
+})
+const codes = (text: string) => ruff.faultsIn(text).map(({ code }) => code)
+
+it('[Y2] warns of mistakes that Pyright does not know, and of no others', () => {
+  expect(codes('def add(item, to=[]):\n    return to\n')).toEqual(['B006'])
+  expect(codes('import asyncio\nasync def serve():\n    asyncio.create_task(work())\n')).toEqual(['RUF006'])
+  expect(codes('total == 3\n')).toEqual(['B015'])
+  // Ruff must not report these: Pyright marks some, and the others are harmless.
+  expect(codes('import os\nprint(orders)\nx = f"a"\n')).toEqual([])
+  expect(codes('def serve(:\n')).toEqual([])
+})
+
+it('[Y2] has nothing to say about the lessons’ files, and nothing to format in them', async () => {
+  const found: string[] = []
+  for (const { lesson } of await readLessons(ROOT)) {
+    for (const files of [lesson.start, overlay(lesson.start, lesson.solution)]) {
+      for (const [name, text] of Object.entries(selectTextFiles(files))) {
+        if (!name.endsWith('.py')) continue
+        found.push(...codes(text).map((code) => `${lesson.id} ${name}: ${code}`))
+        if (ruff.formatted(text) !== text) found.push(`${lesson.id} ${name}: format`)
+      }
+    }
+  }
+  expect(found).toEqual([])
+})
+
+it('formats, and says where it cannot', () => {
+  expect(ruff.formatted("x = { 'a':1 }")).toBe('x = {"a": 1}\n')
+  expect(() => ruff.formatted('def serve(:\n')).toThrow()
+})

@@ -1,8 +1,0 @@
-import { toLabRequest } from '../../../src/page/stores/terminal/curl.ts'
-import { curlOptions, curlRequest } from '../../../src/shell/utilities/curl.ts'
-
-/** The request that the terminal sends for these arguments of curl. */
-export function requestOf(args: string[]) {
-  const request = curlRequest(curlOptions(args))
-  return { http: toLabRequest(request, request.maxTime * 1000 || Infinity) }
-}
