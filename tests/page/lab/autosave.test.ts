@@ -337,6 +337,23 @@ describe('two tabs on one lesson', () => {
     expect(browser.drafts.stored.get(lesson.id)?.edits).toEqual({ 'orders/main.py': 'mine, whole' })
   })
 
+  it.each([true, false])('[U101] offers the choice again if the tab has closed before it (keep: %j)', async (keep) => {
+    const { browser, a, tabA } = await pair()
+    const edits = { 'orders/main.py': 'theirs' }
+    browser.drafts.stored.set(lesson.id, { lessonId: lesson.id, version: 5, edits, open: [], active: '' })
+    a.edit('m')
+    tabA.timers.pass(SAVE)
+    await settle()
+    a.edit('mine, whole')
+    tabA.end()
+
+    const again = await open(browser.tab())
+    expect([again.state().hold, again.state().files['orders/main.py']]).toEqual(['conflict', 'mine, whole'])
+    await (keep ? again.autosave.takeOver() : again.autosave.yieldToOther())
+    const { hold, files } = (await open(browser.tab())).state()
+    expect([hold, files['orders/main.py']]).toEqual(['reading', keep ? 'mine, whole' : 'theirs'])
+  })
+
   it('the second leaves to the first what the first is about to store', async () => {
     const browser = fakeBrowser()
     const [tabA, tabB] = [browser.tab(), browser.tab()]

@@ -77,6 +77,7 @@ export class Visit {
       for (const place of desks) {
         await this.take({ do: 'visit', place })
         if (this.#front.screen.text === null) throw new Violation(`The ${place} cannot be opened for editing.`)
+        if (this.#front.screen.lock === 'conflict') await this.take({ do: 'press', button: 'keep mine', clicks: 1 })
         if (this.#front.screen.lock !== 'editing') throw new Violation(`The only tab cannot edit the ${place}.`)
       }
       if (desks.length > 0) await this.take({ do: 'visit', place: 'home' })
@@ -162,7 +163,7 @@ export class Visit {
 
   #leave(open: OpenTab): void {
     const { tab, screen } = Object.assign(open, { sent: [], isRewound: false })
-    if (screen.save === 'unsaved' || screen.lock === 'conflict') this.#ledger.forgiveUnsaved(tab)
+    if (screen.save === 'unsaved') this.#ledger.forgiveUnsaved(tab)
   }
 
   /** A double click is one decision. */

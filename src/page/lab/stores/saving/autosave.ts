@@ -82,6 +82,7 @@ export function autosaveWorkspace(
   ports: AutosavePorts,
 ): Autosave {
   const lessonId = lesson.id
+  const conflictId = `${lessonId}:conflict`
   const { drafts, journal, tabs, timers } = ports
   const { restored, tab } = from
   let stored = from.stored ?? nothing(lessonId)
@@ -123,6 +124,10 @@ export function autosaveWorkspace(
       underWay === null ? [diffDrafts(stored, draft)] : [diffDrafts(stored, underWay), diffDrafts(underWay, draft)],
     )
     saveSoon()
+  }
+  /** [U101] Until the learner has chosen, their version is only in the journal, where it follows no stored one. */
+  function keepConflict(): void {
+    journal.write(conflictId, [diffDrafts(nothing(lessonId), draftNow())])
   }
   function saveSoon(): void {
     if (workspace.getState().save.kind === 'saved') workspace.setState({ save: { kind: 'saving' } })
@@ -248,9 +253,17 @@ export function autosaveWorkspace(
     await catchUp()
   }
 
+  const undecided = withJournal(null, lessonId, journal.read(conflictId))
+  if (undecided) {
+    show(undecided)
+    unsaved = 'own'
+    workspace.setState({ hold: 'conflict' })
+  }
   const stops = [
     workspace.subscribe((now, before) => {
-      if (!isFollowing && differs(now, before) && now.hold === 'editing') keepEdit()
+      if (now.hold === 'conflict') keepConflict()
+      else if (before.hold === 'conflict') journal.clear(conflictId)
+      else if (!isFollowing && differs(now, before) && now.hold === 'editing') keepEdit()
     }),
     tabs.listen((message: TabMessage) => {
       if (message.lessonId !== lessonId || message.tab === tab) return
