@@ -47,7 +47,7 @@ describe('[G3] sharing the checks out', () => {
 })
 
 /** A judge that the test controls. */
-function seat(queue: CheckQueue) {
+function addJudge(queue: CheckQueue) {
   const given: (number | null | 'dismissed')[] = []
   let booted = 0
   const { message, failed } = queue.join({
@@ -82,7 +82,7 @@ const wait = (queue: CheckQueue, listener: Partial<CheckListener> = {}, names?: 
 describe('[G3] judges side by side', () => {
   it("are ready before anybody asks, begin once somebody does, and give a verdict in pytest's order", async () => {
     const queue = openQueue()
-    const [one, two] = [seat(queue), seat(queue)]
+    const [one, two] = [addJudge(queue), addJudge(queue)]
     for (const judge of [one, two]) {
       judge.collected(planned)
       judge.ask()
@@ -104,7 +104,7 @@ describe('[G3] judges side by side', () => {
 
   it('give no verdict before the last log, even if another judge asks in between', async () => {
     const queue = openQueue()
-    const [one, late] = [seat(queue), seat(queue)]
+    const [one, late] = [addJudge(queue), addJudge(queue)]
     const logs: string[] = []
     const atVerdict = wait(queue, { log: (id) => void logs.push(id) }).then(() => [...logs])
     one.collected(plan('a', 1))
@@ -119,9 +119,9 @@ describe('[G3] judges side by side', () => {
 
   it('lose nothing where one dies that had no check yet', async () => {
     const queue = openQueue()
-    const [one, two] = [seat(queue), seat(queue)]
+    const [one, two] = [addJudge(queue), addJudge(queue)]
     const verdict = wait(queue)
-    two.failed('the sandbox stopped answering')
+    two.failed('the sandbox stopped answering', 'hung')
     one.collected(planned)
     one.ask()
     for (const [id, seed] of [
@@ -138,7 +138,7 @@ describe('[G3] judges side by side', () => {
 
   it('lose one check where one of them dies: the others do the rest, and it is told', async () => {
     const queue = openQueue()
-    const [one, two] = [seat(queue), seat(queue)]
+    const [one, two] = [addJudge(queue), addJudge(queue)]
     const verdict = wait(queue)
     for (const judge of [one, two]) {
       judge.collected(planned)
@@ -148,7 +148,7 @@ describe('[G3] judges side by side', () => {
       two.result(checkResult(id, 'passed', 2))
       two.ask()
     }
-    one.failed('the sandbox stopped answering')
+    one.failed('the sandbox stopped answering', 'hung')
     two.result(checkResult('b', 'passed', 1))
     two.ask()
     expect(two.given()).toEqual([2, 3, 1, 'dismissed'])
@@ -160,8 +160,8 @@ describe('[G3] judges side by side', () => {
 })
 
 describe('[G4] checks that run ahead', () => {
-  function seatReady(queue: CheckQueue) {
-    const judge = seat(queue)
+  function addReadyJudge(queue: CheckQueue) {
+    const judge = addJudge(queue)
     judge.collected(planned)
     judge.ask()
     const finish = (outcome: CheckResult['outcome'] = 'passed'): void => {
@@ -175,7 +175,7 @@ describe('[G4] checks that run ahead', () => {
 
   it('keep their results and logs for whoever asks, and need no judge then', async () => {
     const queue = openQueue(1)
-    const judge = seatReady(queue)
+    const judge = addReadyJudge(queue)
     for (const outcome of ['failed', 'passed', 'passed', 'passed'] as const) judge.finish(outcome)
     expect(judge.given()).toEqual([0, 1, 2, 3, 'dismissed'])
     const heard: string[] = []
@@ -190,7 +190,7 @@ describe('[G4] checks that run ahead', () => {
 
   it('use no more judges than allowed until somebody waits', () => {
     const queue = openQueue(1)
-    const [one, two] = [seatReady(queue), seatReady(queue)]
+    const [one, two] = [addReadyJudge(queue), addReadyJudge(queue)]
     expect([one.given(), two.given()]).toEqual([[0], []])
     void wait(queue)
     expect(two.given()).toEqual([2])
@@ -198,7 +198,7 @@ describe('[G4] checks that run ahead', () => {
 
   it('give way to a step on all its seeds, and go on afterwards', async () => {
     const queue = openQueue(1)
-    const judge = seatReady(queue)
+    const judge = addReadyJudge(queue)
     const verdict = wait(queue, {}, ['a'])
     judge.finish()
     judge.finish()
@@ -208,14 +208,14 @@ describe('[G4] checks that run ahead', () => {
 
   it('repeat an interrupted check, and ignore what its judge still says', async () => {
     const queue = openQueue(1)
-    const first = seatReady(queue)
+    const first = addReadyJudge(queue)
     first.finish()
     queue.setIdleJudges(null)
     first.result(checkResult('b', 'failed', 1))
     first.ask()
     expect(first.given()).toEqual([0, 1, 'dismissed'])
     const verdict = wait(queue)
-    const second = seatReady(queue)
+    const second = addReadyJudge(queue)
     for (let i = 0; i < 3; i++) second.finish()
     expect(second.given()).toEqual([1, 2, 3, 'dismissed'])
     expect(await verdict).toMatchObject({ points: 4, error: '' })
@@ -223,14 +223,14 @@ describe('[G4] checks that run ahead', () => {
 
   it('cost a step nothing if their judge dies in another check', async () => {
     const queue = openQueue(1)
-    const first = seatReady(queue)
-    let second!: ReturnType<typeof seatReady>
+    const first = addReadyJudge(queue)
+    let second!: ReturnType<typeof addReadyJudge>
     const verdict = queue.wait({
       names: ['b'],
       listener: { result() {}, log() {} },
-      findJudges: async () => (second = seatReady(queue)),
+      findJudges: async () => (second = addReadyJudge(queue)),
     })
-    first.failed('the sandbox stopped answering')
+    first.failed('the sandbox stopped answering', 'hung')
     second.finish()
     second.finish()
     expect(await verdict).toMatchObject({ points: 2, error: '' })
@@ -238,12 +238,12 @@ describe('[G4] checks that run ahead', () => {
 
   it('[G48] begin with the seed on which a check has failed', () => {
     const queue = openQueue(1, { firstSeed: 2 })
-    expect([seat(queue).booted, seat(queue).booted]).toEqual([2, 1])
+    expect([addJudge(queue).booted, addJudge(queue).booted]).toEqual([2, 1])
   })
 
   it('say so if no check has the name that is asked for', async () => {
     const queue = openQueue()
-    seatReady(queue)
+    addReadyJudge(queue)
     expect(await wait(queue, {}, ['c'])).toMatchObject({ error: 'no check is called c' })
   })
 })
@@ -253,8 +253,23 @@ it('[K32] a check whose engine was starved is repeated once, and then the verdic
   const judges: ReturnType<CheckQueue['join']>[] = []
   const findJudges = async (): Promise<void> => void judges.push(queue.join({ start() {}, assign() {}, dismiss() {} }))
   const verdict = queue.wait({ listener: { result() {}, log() {} }, findJudges })
-  judges[0]!.failed(TOO_BUSY)
+  judges[0]!.failed(TOO_BUSY, 'busy')
   expect(judges).toHaveLength(2)
-  judges[1]!.failed(TOO_BUSY)
+  judges[1]!.failed(TOO_BUSY, 'busy')
   expect([(await verdict).error, judges.length]).toEqual([TOO_BUSY, 2])
+})
+
+it.each([
+  ['busy', false, 2],
+  ['hung', false, 1],
+  ['crashed', false, 1],
+  ['hung', true, 2],
+] as const)('[K32] the kind of failure decides on a retry (%s, behind another judge: %s)', (kind, isBehind, count) => {
+  const queue = new CheckQueue(request)
+  const judges: ReturnType<CheckQueue['join']>[] = []
+  const judge = { start() {}, assign() {}, dismiss() {}, isBehindAnother: () => isBehind }
+  const findJudges = async (): Promise<void> => void judges.push(queue.join(judge))
+  void queue.wait({ listener: { result() {}, log() {} }, findJudges })
+  judges[0]!.failed('any words', kind)
+  expect(judges).toHaveLength(count)
 })

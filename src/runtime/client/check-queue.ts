@@ -2,9 +2,9 @@ import { computeVerdict } from '../../checks/grade/verdict.ts'
 import { nameOfCheck } from '../../contract/check-names.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import type { CheckOrder, CheckRequest, CheckResult, PlannedCheck, Verdict } from '../../contract/grade.ts'
-import { TOO_BUSY } from '../../contract/machine-failure.ts'
 import type { CheckListener, EngineMessage } from '../../contract/runtime.ts'
 import { CheckAssignment } from './check-assignment.ts'
+import type { EngineFailure, Job } from './engine.ts'
 
 /** One engine's part in the queue. */
 export interface Judge {
@@ -17,7 +17,7 @@ export interface Judge {
   /** Whether a dismissed judge has yet to end in the same engine, perhaps stuck in code that has been edited since. */
   isBehindAnother?(): boolean
   /** It shares the engine of the visible lab, so it is dismissed when nobody is waiting. */
-  isOnLoan?: boolean
+  sharesLabEngine?: boolean
 }
 
 /** The result of one check on one seed. A failure has the log of its world. */
@@ -26,14 +26,18 @@ interface Report {
   log?: LabEvent[]
 }
 
-/** What the queue knows about a judge. */
-interface Seat {
-  seed: number
-  isAsking: boolean
-  /** Its current check. The report counts once the judge asks again, because the log follows the result. */
-  place: number | null
-  report: Report | null
+/** The report of a running check counts once the judge asks for the next, because the log follows the result. */
+type JudgeState = { kind: 'preparing' } | { kind: 'ready' } | { kind: 'running'; place: number; report?: Report }
+
+/** A judge that has joined the queue. */
+interface Member {
+  readonly judge: Judge
+  readonly seed: number
+  state: JudgeState
 }
+
+/** Why a judge is gone: its engine has failed, or pytest has `ended` in an engine that still works. */
+type JudgeFailure = EngineFailure | 'ended'
 
 /** Somebody who waits for a verdict on all checks, or on those with these names. */
 interface Waiter {
@@ -54,7 +58,7 @@ export class CheckQueue {
   /** What every judge runs. It selects no names. */
   readonly request: CheckRequest
   /** In the order in which they joined. */
-  readonly #seats = new Map<Judge, Seat>()
+  readonly #members = new Set<Member>()
   readonly #waiters = new Set<Waiter>()
   /** By the index of the check, in the order of their arrival. */
   readonly #reports = new Map<number, Report>()
@@ -73,18 +77,18 @@ export class CheckQueue {
   }
 
   get judgeCount(): number {
-    return this.#seats.size
+    return this.#members.size
   }
 
   get needsJudge(): boolean {
     if (this.#waiters.size === 0 && this.#idleJudges === null) return false
-    return this.#seats.size === 0 ? !this.#isComplete() : (this.#assignment?.isWorthJoining ?? true)
+    return this.#members.size === 0 ? !this.#isComplete() : (this.#assignment?.isWorthJoining ?? true)
   }
 
   /** Whether somebody waits for enough checks that a further judge would pay for its start. */
   get isWorthHelping(): boolean {
     const unfinished = [...this.#selectWanted()].filter((place) => !this.#reports.has(place))
-    return unfinished.length > this.#seats.size + 1
+    return unfinished.length > this.#members.size + 1
   }
 
   reorder(order: CheckOrder): void {
@@ -102,21 +106,13 @@ export class CheckQueue {
   }
 
   /** Adds a judge. Messages of its engine go to the returned handlers. */
-  join(judge: Judge): { message(message: EngineMessage): void; failed(reason: string): void } {
-    const seat: Seat = { seed: this.#chooseSeed(), isAsking: false, place: null, report: null }
-    this.#seats.set(judge, seat)
-    judge.start(this.request, seat.seed)
+  join(judge: Judge): Pick<Job, 'message' | 'failed'> {
+    const member: Member = { judge, seed: this.#chooseSeed(), state: { kind: 'preparing' } }
+    this.#members.add(member)
+    judge.start(this.request, member.seed)
     return {
-      message: (message) => {
-        if (!this.#seats.has(judge)) return
-        if (message.type === 'collected') this.#collected(message.planned ?? [])
-        else if (message.type === 'next') this.#ask(judge, seat)
-        else if (message.type === 'result') seat.report = { result: message.result }
-        else if (message.type === 'log' && seat.report) seat.report.log = message.events
-        else if (message.type === 'verdict') this.#lose(judge, message.error)
-        else if (message.type === 'failed') this.#lose(judge, message.message)
-      },
-      failed: (reason) => this.#lose(judge, reason, true),
+      message: (message) => this.#receive(member, message),
+      failed: (reason, kind) => this.#lose(member, reason, kind),
     }
   }
 
@@ -138,10 +134,21 @@ export class CheckQueue {
     })
   }
 
+  #receive(member: Member, message: EngineMessage): void {
+    if (!this.#members.has(member)) return
+    const running = member.state.kind === 'running' ? member.state : null
+    if (message.type === 'collected') this.#collected(message.planned ?? [])
+    else if (message.type === 'next') this.#ask(member)
+    else if (message.type === 'result' && running) running.report = { result: message.result }
+    else if (message.type === 'log' && running?.report) running.report.log = message.events
+    else if (message.type === 'verdict') this.#lose(member, message.error, 'ended')
+    else if (message.type === 'failed') this.#lose(member, message.message, 'ended')
+  }
+
   #findJudges(waiter: Waiter): void {
     if (!this.#waiters.has(waiter)) return
     waiter.findJudges().catch((error: unknown) => {
-      if (this.#seats.size === 0 && this.#waiters.delete(waiter)) waiter.reject(error)
+      if (this.#members.size === 0 && this.#waiters.delete(waiter)) waiter.reject(error)
     })
   }
 
@@ -149,7 +156,7 @@ export class CheckQueue {
   #chooseSeed(): number {
     const { seeds, run } = this.request
     const { firstSeed = seeds[0] ?? run.seed } = this.#order
-    const count = (seed: number): number => [...this.#seats.values()].filter((seat) => seat.seed === seed).length
+    const count = (seed: number): number => [...this.#members].filter((one) => one.seed === seed).length
     return [firstSeed, ...seeds].sort((a, b) => count(a) - count(b))[0]!
   }
 
@@ -186,84 +193,86 @@ export class CheckQueue {
     if (log) listener.log(result.id, result.seed, log)
   }
 
-  #ask(judge: Judge, seat: Seat): void {
+  #ask(member: Member): void {
     // pytest says why it has found no checks.
-    if (this.#planned?.length === 0) return judge.assign(null)
-    this.#accept(seat)
-    this.#assignment?.join(judge, seat.seed)
-    seat.isAsking = true
+    if (this.#planned?.length === 0) return member.judge.assign(null)
+    this.#accept(member)
+    this.#assignment?.join(member, member.seed)
+    member.state = { kind: 'ready' }
     this.#advance()
   }
 
-  #accept(seat: Seat): void {
-    const { place, report } = seat
-    if (place === null || report === null) return
-    seat.place = seat.report = null
+  #accept(member: Member): void {
+    if (member.state.kind !== 'running' || !member.state.report) return
+    const { place, report } = member.state
+    member.state = { kind: 'preparing' }
     this.#reports.set(place, report)
     for (const waiter of this.#waiters) this.#tell(waiter, place, report)
   }
 
-  /**
-   * A check that somebody waits for is lost with its judge, because it might end the next judge too. If the judge was
-   * running any other check, or earlier files may have ended its engine, another judge takes its place. [K32] So it
-   * does once if the computer was too busy.
-   */
-  #lose(judge: Judge, error: string, hasEngineFailed = false): void {
-    const seat = this.#seats.get(judge)
-    if (!seat) return
-    this.#accept(seat)
-    const isAwaited = seat.place === null ? this.#waiters.size > 0 : this.#selectWanted().has(seat.place)
-    const isRetried = error === TOO_BUSY && !this.#retried.has(seat.place)
-    if (isRetried) this.#retried.add(seat.place)
-    const matters = isAwaited && !isRetried && !(hasEngineFailed && judge.isBehindAnother?.())
-    if (matters) {
-      this.#error ||= error
-      seat.place = null
-    }
+  /** A check that somebody waits for is lost with its judge, because it might end the next judge too. */
+  #lose(member: Member, error: string, kind: JudgeFailure): void {
+    if (!this.#members.has(member)) return
+    this.#accept(member)
+    const place = member.state.kind === 'running' ? member.state.place : null
+    const isAwaited = place === null ? this.#waiters.size > 0 : this.#selectWanted().has(place)
+    const isLost = !this.#takeRetry(member.judge, place, kind) && isAwaited
+    if (isLost) this.#error ||= error
     this.#idleJudges = null
-    this.#remove(judge, seat)
-    if (matters && this.#seats.size === 0) for (const waiter of this.#waiters) this.#resolve(waiter)
+    this.#remove(member, { putsBack: !isLost })
+    if (isLost && this.#members.size === 0) for (const waiter of this.#waiters) this.#resolve(waiter)
     this.#advance()
-    if (this.#seats.size === 0) for (const waiter of this.#waiters) this.#findJudges(waiter)
+    if (this.#members.size === 0) for (const waiter of this.#waiters) this.#findJudges(waiter)
   }
 
-  #remove(judge: Judge, { place }: Seat): void {
-    this.#seats.delete(judge)
-    this.#assignment?.leave(judge)
-    if (place !== null) this.#assignment!.putBack(place)
+  /** [K32] A check is retried once if the computer was too busy, and whenever earlier files may have ended the engine. */
+  #takeRetry(judge: Judge, place: number | null, kind: JudgeFailure): boolean {
+    if (kind !== 'busy' || this.#retried.has(place)) return kind !== 'ended' && judge.isBehindAnother?.() === true
+    this.#retried.add(place)
+    return true
   }
 
-  /** Gives out checks, answers the waiters for which nothing more will come, and dismisses the judges if it can. */
+  #remove(member: Member, { putsBack }: { putsBack: boolean }): void {
+    this.#members.delete(member)
+    this.#assignment?.leave(member)
+    if (putsBack && member.state.kind === 'running') this.#assignment!.putBack(member.state.place)
+  }
+
+  #membersIn(kind: JudgeState['kind']): Member[] {
+    return [...this.#members].filter(({ state }) => state.kind === kind)
+  }
+
   #advance(): void {
     for (const waiter of this.#waiters) if (this.#isComplete(waiter.names)) this.#resolve(waiter)
-    this.#giveOut()
-    const seats = [...this.#seats.values()]
-    if (seats.length > 0 && seats.every(({ isAsking }) => isAsking) && this.#waiters.size > 0) {
-      for (const waiter of this.#waiters) this.#resolve(waiter)
-      this.#giveOut()
-    }
-    if (this.#waiters.size > 0) return
-    const goesOn = this.#idleJudges !== null && !this.#isComplete()
-    for (const [judge, seat] of this.#seats) {
-      if (goesOn && !judge.isOnLoan) continue
-      this.#remove(judge, seat)
-      judge.dismiss()
-    }
-    // Another judge may be free for a check that was put back.
-    this.#giveOut()
+    if (this.#waiters.size > 0) this.#serveWaiters()
+    if (this.#waiters.size === 0) this.#runAhead()
   }
 
-  #giveOut(): void {
+  /** Gives out the checks that somebody waits for. If every judge is then left without one, no more results will come. */
+  #serveWaiters(): void {
     const wanted = this.#selectWanted()
-    const isIdle = this.#waiters.size === 0
-    for (const [judge, seat] of this.#seats) {
-      const working = [...this.#seats.values()].filter(({ place }) => place !== null).length
-      if (!seat.isAsking || (isIdle && judge.isOnLoan) || (isIdle && working >= (this.#idleJudges ?? 0))) continue
-      seat.place = this.#assignment!.next(judge, (place) => isIdle || wanted.has(place))
-      if (seat.place === null) continue
-      seat.isAsking = false
-      judge.assign(seat.place)
+    for (const member of this.#membersIn('ready')) this.#assignNext(member, (place) => wanted.has(place))
+    if (this.#members.size > 0 && this.#membersIn('ready').length === this.#members.size)
+      for (const waiter of this.#waiters) this.#resolve(waiter)
+  }
+
+  /** While nobody waits, dismisses the judges that are not needed, and keeps as many at work as are allowed. */
+  #runAhead(): void {
+    const goesOn = this.#idleJudges !== null && !this.#isComplete()
+    for (const member of this.#members) {
+      if (goesOn && !member.judge.sharesLabEngine) continue
+      this.#remove(member, { putsBack: true })
+      member.judge.dismiss()
     }
+    for (const member of this.#membersIn('ready'))
+      if (this.#membersIn('running').length < (this.#idleJudges ?? 0)) this.#assignNext(member)
+  }
+
+  #assignNext(member: Member, isWanted?: (place: number) => boolean): void {
+    const place = this.#assignment!.next(member, isWanted)
+    if (place === null) return
+    member.state = { kind: 'running', place }
+    member.judge.assign(place)
   }
 
   #resolve(waiter: Waiter): void {

@@ -7,11 +7,14 @@ import { Watchdog } from './watchdog.ts'
 
 const HUNG = 'the sandbox stopped responding and was terminated: something ran without ever returning'
 
+/** Why an engine is gone: it `hung`, a `busy` computer gave it no time, or its thread has `crashed`. */
+export type EngineFailure = 'hung' | 'busy' | 'crashed'
+
 /** A task of the engine, identified by its run id. */
 export interface Job {
   message(message: EngineMessage): void
   /** The engine is gone and sends nothing more. */
-  failed(reason: string): void
+  failed(reason: string, kind: EngineFailure): void
   world?: OutsideWorld | undefined
   /** Set for a lab that somebody is watching. */
   isLive?: boolean
@@ -42,7 +45,7 @@ export class Engine {
     busy: (isBusy) => this.#channel.busy?.(isBusy),
     gone: (cause) => {
       this.#channel.close()
-      this.#fail(cause === 'busy' ? TOO_BUSY : HUNG)
+      this.#fail(cause === 'busy' ? TOO_BUSY : HUNG, cause)
     },
   })
   #channel!: Channel
@@ -58,7 +61,7 @@ export class Engine {
   static async open(openChannel: OpenChannel, hooks: EngineHooks, awaited: Promise<void>): Promise<Engine> {
     const engine = new Engine(hooks)
     engine.#channel = await openChannel(
-      { message: (raw) => engine.#receive(raw), failed: (reason) => engine.#fail(reason) },
+      { message: (raw) => engine.#receive(raw), failed: (reason) => engine.#fail(reason, 'crashed') },
       hooks.progress,
       awaited,
     )
@@ -135,10 +138,10 @@ export class Engine {
     this.#channel.close()
   }
 
-  #fail(reason: string): void {
+  #fail(reason: string, kind: EngineFailure): void {
     this.#hooks.lost(this)
     this.#watchdog.watch(false)
-    for (const job of [...this.#jobs.values()]) job.failed(reason)
+    for (const job of [...this.#jobs.values()]) job.failed(reason, kind)
     this.#jobs.clear()
   }
 

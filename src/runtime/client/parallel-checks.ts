@@ -124,7 +124,7 @@ export class ParallelChecks {
     this.#join(queue, engine, world, index === 0 && this.#limits.judges(queue.request.run) > 0)
   }
 
-  #join(queue: CheckQueue, engine: Engine, world: OutsideWorld | undefined, isOnLoan: boolean): void {
+  #join(queue: CheckQueue, engine: Engine, world: OutsideWorld | undefined, sharesLabEngine: boolean): void {
     // The id is new each time, because a dismissed judge may still be ending in the same engine.
     const runId = `check-${++this.#lastId}`
     this.#employers.set(engine, { queue, runId })
@@ -144,7 +144,7 @@ export class ParallelChecks {
         rest(false)
         engine.post({ type: 'next', runId, place })
       },
-      isOnLoan,
+      sharesLabEngine,
       isBehindAnother: () => dismissed.size > 0,
       dismiss: () => {
         dismissed.add(runId)
