@@ -6,10 +6,11 @@ import type { Offer } from '../../src/contract/school-teach.ts'
 import { MINUTE as LAB_MINUTE } from '../../src/course/sitting/plan.ts'
 import { Grader, type GradedCheck } from '../../src/grading/grader.ts'
 import { signIn } from '../../src/school/accounts/sessions.ts'
+import { settleAttempts } from '../../src/school/attempts/timed-attempt.ts'
 import { moveRecords } from '../../src/school/course/rename.ts'
 import { tryOut } from '../../src/school/database/try-out.ts'
 import { recordDraw } from '../../src/school/defences/draw.ts'
-import { settleDefences } from '../../src/school/defences/end.ts'
+import { DEFENCES } from '../../src/school/defences/end.ts'
 import { runDefenceJob } from '../../src/school/defences/job.ts'
 import { loadPractice } from '../../src/school/defences/practice.ts'
 import { refreshAllDraws } from '../../src/school/defences/refresh-draws.ts'
@@ -265,7 +266,7 @@ for (const database of ['embedded', 'server'] as const)
         expect(await answer(0, APPROVE)).toBe('204 ')
         test.time += 1000
         expect(await answer(1, APPROVE)).toContain('is over')
-        await settleDefences(test.school)
+        await settleAttempts(DEFENCES, test.school)
         await mark(who)
         expect(await result()).toMatchObject({ score: 1, size: 3, answers: [{ answer: APPROVE }] })
 

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { settleAllSittings } from '../../src/school/exams/end-sitting.ts'
+import { settleAttempts } from '../../src/school/attempts/timed-attempt.ts'
+import { EXAMS } from '../../src/school/exams/end-sitting.ts'
 import { enqueueSubmission } from '../../src/school/submissions/enqueue.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
 import { findSittingRecord } from '../../src/grading/replay-sitting.ts'
@@ -174,7 +175,7 @@ it('[SC34] assembles the file itself, once, even while the candidate’s queue i
   expect(await submissions()).toEqual([])
   await db.deleteFrom('submissions').where('user_id', '=', who.id).execute()
   pass(20)
-  await settleAllSittings(test.school)
+  await settleAttempts(EXAMS, test.school)
   await tell(90, { commands: [...commands, deploy(80)], isHandedIn: true })
   const [submission, ...others] = await submissions()
   const record = findSittingRecord(submission!.files)!
@@ -188,10 +189,10 @@ it('[SC34] ends a sitting that is never handed in, and takes nothing afterwards'
   await tell(60, { commands: [deploy(50)] })
   // Nine minutes are left, two of pause, five of leeway, and two for the last actions to arrive.
   pass(18 * 60 - 1)
-  await settleAllSittings(test.school)
+  await settleAttempts(EXAMS, test.school)
   expect(await submissions()).toEqual([])
   pass(1)
-  await settleAllSittings(test.school)
+  await settleAttempts(EXAMS, test.school)
   expect(await submissions()).toHaveLength(1)
   expect((await tell(100, { from: 1, commands: [deploy(90)] })).isOver).toBe(true)
   const record = findSittingRecord((await submissions())[0]!.files)!

@@ -8,13 +8,14 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { plural } from '../../lib/plural.ts'
+import { settleAttempts } from '../../school/attempts/timed-attempt.ts'
 import { backUpBefore, backUpDaily } from '../../school/backup/automatic.ts'
 import { repeatDeletions, saveDeletions } from '../../school/backup/deletions.ts'
 import type { Db } from '../../school/database/tables.ts'
 import { ownerLink } from '../../school/classes/invitations.ts'
-import { settleDefences } from '../../school/defences/end.ts'
+import { DEFENCES } from '../../school/defences/end.ts'
 import { refreshAllDraws } from '../../school/defences/refresh-draws.ts'
-import { settleAllSittings } from '../../school/exams/end-sitting.ts'
+import { EXAMS } from '../../school/exams/end-sitting.ts'
 import { MINUTE } from '../../school/limits.ts'
 import { startPassback } from '../../school/lti/passback.ts'
 import {
@@ -110,8 +111,8 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   running.defer(startPeriodicTask(MINUTE, log, 'the search for stranded submissions', () => requeueOrphans(school)))
   running.defer(startPeriodicTask(MINUTE, log, 'the scores that deadlines change', () => queueDueScores(school)))
   // A candidate may never come back to a sitting.
-  running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue sittings', () => settleAllSittings(school)))
-  running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue defences', () => settleDefences(school)))
+  running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue sittings', () => settleAttempts(EXAMS, school)))
+  running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue defences', () => settleAttempts(DEFENCES, school)))
   running.defer(startPeriodicTask(MINUTE, log, 'drawing defences', () => refreshAllDraws(school)))
   running.defer(await warmGradeCache(school, data))
 

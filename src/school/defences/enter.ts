@@ -1,14 +1,15 @@
 import type { Readiness } from '../../contract/school-defences.ts'
+import { grantExtraTime } from '../attempts/extra-time.ts'
+import { settleAttempts } from '../attempts/timed-attempt.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
-import { grantExtraTime } from '../exams/extra-time.ts'
 import { recordEvents } from '../grades/events.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 import { loadCandidacy, readinessOf, type Candidacy } from './candidates.ts'
 import { requireCode } from './code.ts'
-import { settleDefences } from './end.ts'
+import { DEFENCES } from './end.ts'
 import { refreshDraws } from './refresh-draws.ts'
 import { findReopening, isRunning, updateSitting } from './sittings.ts'
 
@@ -29,7 +30,7 @@ export async function enterDefence(call: Call<'member', { code: string }>, defen
   const { school, inClass, caller } = call
   if (inClass.role !== 'learner') throw new HttpError(409, 'Only the learners of a class can sit its defences.')
   await requireCode(call, defence.id, call.body.code)
-  await settleDefences(school, { user_id: caller.id })
+  await settleAttempts(DEFENCES, school, { user_id: caller.id })
   await refreshDraws(school, inClass.id, defence.id, caller.id)
   await school.db.transaction().execute(async (db) => {
     await lockAccount(db, caller.id)

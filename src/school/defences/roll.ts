@@ -1,11 +1,12 @@
 import { isDefenceId, type DefenceCandidate, type DefenceRoll } from '../../contract/school-defences.ts'
-import { describeMoves, identifyCandidates } from '../exams/supervision.ts'
+import { describeMoves, settleAttempts } from '../attempts/timed-attempt.ts'
+import { identifyCandidates } from '../exams/supervision.ts'
 import { loadClassPolicies } from '../grades/class-policies.ts'
 import { NO_FACTS } from '../grades/facts.ts'
 import type { Call } from '../http/route.ts'
 import { getPointsByHand, listCandidacies, readinessOf, type Candidacy } from './candidates.ts'
 import { loadCode } from './code.ts'
-import { settleDefences } from './end.ts'
+import { DEFENCES } from './end.ts'
 import { refreshDraws } from './refresh-draws.ts'
 import { toDefenceSitting, type SittingOutline } from './sittings.ts'
 
@@ -24,7 +25,7 @@ function describeSitting(one: SittingOutline, own: Candidacy, now: number): Defe
 
 /** [DF22] Each defence of a class with its candidates. This reads no challenge. */
 export async function listDefenceRolls({ school, inClass }: Call<'staff'>): Promise<DefenceRoll[]> {
-  await settleDefences(school, { class_id: inClass.id })
+  await settleAttempts(DEFENCES, school, { class_id: inClass.id })
   const [policyFor, rolls] = [await loadClassPolicies(school.db, inClass.id), [] as DefenceRoll[]]
   for (const entry of school.syllabus.values()) {
     const { id: lesson, title, pointsMax: challenges } = entry

@@ -3,10 +3,11 @@ import { answerSchema, type Answer } from '../../contract/defence.ts'
 import { MAX_TERMS } from '../../contract/school-defences.ts'
 import type { Code } from '../../contract/school-teach.ts'
 import { action } from '../actions/action.ts'
+import { reopeningAction } from '../attempts/reopening-action.ts'
+import { settleAttempts, withAttempt } from '../attempts/timed-attempt.ts'
 import type { Db } from '../database/tables.ts'
-import { reopeningSchema } from '../exams/reopen.ts'
 import { timeField, timeZoneField } from '../http/fields.ts'
-import { notFound, requireUuid, route, type Call } from '../http/route.ts'
+import { notFound, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { toCode } from '../teaching/learner-work.ts'
 import { requireLearnerParam } from '../teaching/path-params.ts'
@@ -14,7 +15,7 @@ import { lockPrediction, recordAnswer } from './answer.ts'
 import { loadCandidacy } from './candidates.ts'
 import { replaceCode } from './code.ts'
 import { loadDefendedWork } from './defended-work.ts'
-import { lockSitting, settleDefences, withSitting } from './end.ts'
+import { DEFENCES } from './end.ts'
 import { enterDefence } from './enter.ts'
 import { loadOwnDefence } from './own-defence.ts'
 import { discardDraw, refreshDraws } from './refresh-draws.ts'
@@ -33,14 +34,8 @@ function countField(what: keyof typeof MAX_TERMS) {
 }
 
 /** Acts on the sitting that the path names. Learners find only their own. */
-function onSitting<T>(
-  call: Pick<Call<'member'>, 'school' | 'params' | 'inClass' | 'caller' | 'arrivedAt'>,
-  act: (db: Db, sitting: SittingRow) => Promise<T>,
-): Promise<T> {
-  const { school, params, inClass, caller, arrivedAt } = call
-  const sought = { id: requireUuid(params['sitting'], 'defence'), class_id: inClass.id }
-  return withSitting(school, inClass.role === 'learner' ? { ...sought, user_id: caller.id } : sought, arrivedAt, act)
-}
+const onSitting = <T>(call: Call<'member' | 'staff'>, act: (db: Db, sitting: SittingRow) => Promise<T>): Promise<T> =>
+  withAttempt(DEFENCES, call, call.inClass.role === 'learner' ? call.caller.id : undefined, act)
 
 /** Defences that the school draws, times and marks. */
 export const DEFENCE_ROUTES = [
@@ -92,7 +87,7 @@ export const DEFENCE_ROUTES = [
     access: 'member',
     async handle(call) {
       const defence = requireDefenceParam(call)
-      await settleDefences(call.school, { user_id: call.caller.id })
+      await settleAttempts(DEFENCES, call.school, { user_id: call.caller.id })
       return loadOwnDefence(call, defence)
     },
   }),
@@ -141,15 +136,5 @@ export const DEFENCE_ROUTES = [
     worksWhenArchived: true,
     handle: (call) => onSitting(call, (db, sitting) => requestReplay(call, db, sitting)),
   }),
-  action({
-    method: 'POST',
-    path: `${SITTING}/reopenings`,
-    access: 'instructor',
-    body: reopeningSchema,
-    what: 'reopening of a defence',
-    // The end of a sitting whose time is up is no part of the action, and so is never undone.
-    prepare: (call) => onSitting(call, async () => {}),
-    act: async (call, db) =>
-      reopenDefence(call, db, await lockSitting(db, { id: call.params['sitting']!, class_id: call.inClass.id })),
-  }),
+  reopeningAction(DEFENCES, `${SITTING}/reopenings`, reopenDefence),
 ]

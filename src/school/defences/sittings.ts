@@ -1,7 +1,7 @@
 import type { DefenceSitting } from '../../contract/school-defences.ts'
 import { msToNs } from '../../lib/time.ts'
+import { findPendingReopening } from '../attempts/reopening.ts'
 import type { Db } from '../database/tables.ts'
-import { findPendingReopening } from '../exams/reopen.ts'
 import type { SittingRow } from './tables.ts'
 import { selectSameHandIn } from '../groups/holders.ts'
 

@@ -1,12 +1,13 @@
 import type { Exam, OfficialSitting } from '../../contract/school-exams.ts'
 import type { Grade } from '../../grading/grader.ts'
+import { findPendingReopening } from '../attempts/reopening.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import type { Call } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { createHeldLookup } from '../submissions/held-lessons.ts'
 import { isExamOpen } from './draw-exam.ts'
 import { findCourseExam } from './editions.ts'
-import { findPendingReopening, listReopenings } from './reopen.ts'
+import { listReopenings } from './reopen.ts'
 import type { Sitting } from './tables.ts'
 
 /** The sittings of a class, the newest first. */

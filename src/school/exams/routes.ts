@@ -1,42 +1,19 @@
 import * as z from 'zod/mini'
 import { deviceSchema, sittingUpdateSchema, type DealtSitting, type Receipt } from '../../contract/school-exams.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
-import { action } from '../actions/action.ts'
+import { reopeningAction } from '../attempts/reopening-action.ts'
+import { settleAttempts, withAttempt } from '../attempts/timed-attempt.ts'
 import type { Db } from '../database/tables.ts'
-import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
+import { requireUuid, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { loadSittingActions, recordSittingUpdate } from './actions.ts'
 import { beginExamSitting, buildExamPaper, redrawSittingPlan, buildSittingReceipt } from './draw-exam.ts'
 import { loadSittingExam } from './editions.ts'
-import { endSitting, settleSitting, settleAllSittings } from './end-sitting.ts'
+import { endSitting, EXAMS } from './end-sitting.ts'
 import { listCallerExams } from './overview.ts'
-import { continueSitting, reopen, reopeningSchema, listReopenings } from './reopen.ts'
+import { continueSitting, reopen, listReopenings } from './reopen.ts'
 import { loadSittingDetail, listExamRolls, listSupervisedSittings } from './supervision.ts'
 import type { ExamSnapshot, Sitting } from './tables.ts'
-
-type AboutSitting = Pick<Call<'member'>, 'school' | 'params' | 'inClass'>
-
-/** Locks the sitting that the path names, in the transaction `db`. With `user`, it must be theirs. */
-async function lockSitting({ params, inClass }: AboutSitting, db: Db, user: string | null): Promise<Sitting> {
-  const sought = { id: requireUuid(params['sitting'], 'sitting'), class_id: inClass.id, ...(user && { user_id: user }) }
-  const all = db.selectFrom('sittings').selectAll()
-  const found = await all
-    .where((where) => where.and(sought))
-    .forUpdate()
-    .executeTakeFirst()
-  if (found === undefined) throw notFound('sitting')
-  return found
-}
-
-/** Locks it, ends it if its time is up, and acts on it. */
-const withSitting = <T>(
-  call: AboutSitting,
-  user: string | null,
-  act: (db: Db, sitting: Sitting) => Promise<T>,
-): Promise<T> =>
-  call.school.db
-    .transaction()
-    .execute(async (db) => act(db, await settleSitting(call.school, db, await lockSitting(call, db, user))))
 
 /**
  * Acts on the caller's sitting, unless it is over. `act` returns an HttpError instead of throwing it, so that what it has
@@ -46,7 +23,7 @@ async function whileRunning(
   call: Call<'member'>,
   act: (db: Db, sitting: Sitting, plan: Plan, exam: ExamSnapshot) => Promise<Receipt | HttpError>,
 ): Promise<Receipt> {
-  const outcome = await withSitting(call, call.caller.id, async (db, sitting) => {
+  const outcome = await withAttempt(EXAMS, call, call.caller.id, async (db, sitting) => {
     if (sitting.ending !== null) return buildSittingReceipt(sitting, null)
     const exam = await loadSittingExam({ ...call.school, db }, sitting)
     if (exam === undefined) return buildSittingReceipt(await endSitting(call.school, db, sitting, 'outdated'), null)
@@ -65,7 +42,7 @@ export const EXAM_ROUTES = [
     path: '/api/classes/:class/exams',
     access: 'member',
     async handle(call) {
-      await settleAllSittings(call.school, call.caller.id)
+      await settleAttempts(EXAMS, call.school, { user_id: call.caller.id })
       return listCallerExams(call)
     },
   }),
@@ -82,21 +59,13 @@ export const EXAM_ROUTES = [
     handle: ({ school, inClass, params }) =>
       loadSittingDetail(school, inClass.id, requireUuid(params['sitting'], 'sitting')),
   }),
-  action({
-    method: 'POST',
-    path: '/api/classes/:class/sittings/:sitting/reopenings',
-    access: 'instructor',
-    body: reopeningSchema,
-    what: 'reopening of a sitting',
-    // The end of a sitting whose time is up is no part of the action, and so is never undone.
-    prepare: (call) => withSitting(call, null, async () => {}),
-    act: async (call, db) => reopen(call, db, await lockSitting(call, db, null)),
-  }),
+  reopeningAction(EXAMS, '/api/classes/:class/sittings/:sitting/reopenings', reopen),
   route({
     method: 'POST',
     path: '/api/classes/:class/sittings/:sitting/continuation',
     access: 'member',
-    handle: (call) => withSitting(call, call.caller.id, (db, sitting) => continueSitting(call.school, db, sitting)),
+    handle: (call) =>
+      withAttempt(EXAMS, call, call.caller.id, (db, sitting) => continueSitting(call.school, db, sitting)),
   }),
   route({
     method: 'GET',
@@ -110,7 +79,7 @@ export const EXAM_ROUTES = [
     access: 'member',
     body: z.object({ lesson: z.string() }),
     async handle(call) {
-      await settleAllSittings(call.school, call.caller.id)
+      await settleAttempts(EXAMS, call.school, { user_id: call.caller.id })
       return { id: await beginExamSitting(call, call.body.lesson) }
     },
   }),

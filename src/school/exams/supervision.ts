@@ -1,6 +1,8 @@
 import type { Candidate, ExamRoll, SittingDetail, SupervisedSitting } from '../../contract/school-exams.ts'
 import { minutesText } from '../../course/sitting/action-text.ts'
 import { howOften, plural } from '../../lib/plural.ts'
+import { findPendingReopening } from '../attempts/reopening.ts'
+import { describeMoves } from '../attempts/timed-attempt.ts'
 import { byName, type Learner } from '../classes/learners.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import type { Summary } from '../grades/tables.ts'
@@ -9,14 +11,11 @@ import type { School } from '../school.ts'
 import { redrawSittingPlan } from './draw-exam.ts'
 import { findCourseExam, loadSittingExam } from './editions.ts'
 import { listExamIds, toOfficialSitting, selectClassSittings, selectSittingsWithGrades } from './overview.ts'
-import { findPendingReopening, listReopenings, stoppedAt } from './reopen.ts'
+import { listReopenings, stoppedAt } from './reopen.ts'
 import type { Sitting } from './tables.ts'
 import { buildSittingTimeline } from './timeline.ts'
 
 const FLAGGED = ['late_actions', 'longest_delay', 'moves', 'rollbacks', 'refusals'] as const
-
-export const describeMoves = (moves: number): string | false =>
-  moves > 0 && `It moved to another device ${howOften(moves)}.`
 
 const flagsOf = ({
   late_actions,

@@ -1,13 +1,14 @@
 import * as z from 'zod/mini'
 import type { Effect } from '../../contract/school-actions.ts'
 import { action } from '../actions/action.ts'
+import { settleAttempts } from '../attempts/timed-attempt.ts'
 import { selectFormerLearners } from '../classes/former-learners.ts'
 import { enrol } from '../classes/invitations.ts'
 import { loadClassSettings } from '../classes/settings.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
-import { settleDefences } from '../defences/end.ts'
-import { settleAllSittings } from '../exams/end-sitting.ts'
+import { DEFENCES } from '../defences/end.ts'
+import { EXAMS } from '../exams/end-sitting.ts'
 import { factsChanged, learnersChanged, workArrived } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { leaveGroups } from '../groups/leave.ts'
@@ -85,8 +86,8 @@ export const MOVE_ROUTE = action({
     const target = (await authoriseCaller(school.db, 'instructor', caller, { class: body.to }))!
     if (target.id === inClass.id) throw new HttpError(422, 'Choose another class.')
     if (target.isArchived) throw new HttpError(409, 'That class is archived, so nobody can join it.')
-    await settleAllSittings(school, user)
-    await settleDefences(school, { user_id: user })
+    await settleAttempts(EXAMS, school, { user_id: user })
+    await settleAttempts(DEFENCES, school, { user_id: user })
     return target.id
   },
   act: (call, db) => moveLearner(call, db, call.params['user']!),

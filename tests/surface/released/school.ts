@@ -1,8 +1,9 @@
 import path from 'node:path'
 import { pino } from 'pino'
 import { afterAll, beforeAll, expect } from 'vitest'
+import { settleAttempts } from '../../../src/school/attempts/timed-attempt.ts'
 import { applyChange, planChange, type CourseChange } from '../../../src/school/course/change.ts'
-import { settleAllSittings } from '../../../src/school/exams/end-sitting.ts'
+import { EXAMS } from '../../../src/school/exams/end-sitting.ts'
 import { createApp } from '../../../src/school/http/app.ts'
 import { getEmbeddedDatabasePath } from '../../../src/school/ops/data-folder.ts'
 import { claimCourse, courseDigest } from '../../../src/school/ops/served-course.ts'
@@ -64,7 +65,7 @@ export function useReleasedSchool(
     test.app = createApp(test.school, origin, ROUTES)
     Object.assign(test, await takeUpCourse(test.school))
     await finishUpgrades(test.school, (text) => (test.report += text))
-    await settleAllSittings(test.school)
+    await settleAttempts(EXAMS, test.school)
   })
   afterAll(async () => {
     await test.school?.close()

@@ -2,7 +2,8 @@ import { sql } from 'kysely'
 import { MINUTE } from '../../course/sitting/plan.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
-import type { Sitting } from './tables.ts'
+
+export type Whose = { id?: string; class_id?: string; user_id?: string }
 
 /** A sitting's `LessonStanding.extraMinutes`. grading.yaml cannot give any, so the database has it all. */
 const DUE = sql<number>`(
@@ -20,10 +21,7 @@ const MORE = sql<number>`(${DUE} - granted_minutes)`
  * after the transaction that records a rule or a decision: within it, it could deadlock with a sitting that is being
  * handed in.
  */
-export async function grantExtraTime(
-  { db, now }: Pick<School, 'db' | 'now'>,
-  whose: Partial<Pick<Sitting, 'id' | 'class_id' | 'user_id'>> = {},
-): Promise<void> {
+export async function grantExtraTime({ db, now }: Pick<School, 'db' | 'now'>, whose: Whose = {}): Promise<void> {
   const later = { granted_minutes: DUE, ends_at: sql<Date>`ends_at + ${MORE} * interval '1 minute'` }
   const isOwed = sql<boolean>`submission_id is null and ended_at is null and ends_at > ${new Date(now())} and ${MORE} > 0`
   await db
