@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { readTarget } from '../../src/cli/search/target.ts'
 import { writeOut } from '../../src/cli/search/write-findings.ts'
 import { readLink } from '../../src/contract/link-encoding.ts'
-import type { Schedule } from '../../src/checks/explore/schedule.ts'
+import type { Schedule } from '../../src/checks/scenario/schedule.ts'
 import { applyEdits } from '../../src/page/shared/stores/files.ts'
 import { tempFolder } from '../tools/temp.ts'
 

@@ -5,7 +5,7 @@ import { readScenario } from '../../src/cli/search/scenario.ts'
 import type { TimedCommand } from '../../src/contract/commands.ts'
 import type { RunLink } from '../../src/contract/link.ts'
 import { LINK_PATH, LinkError, readLink, writeLink } from '../../src/contract/link-encoding.ts'
-import type { Schedule } from '../../src/checks/explore/schedule.ts'
+import type { Schedule } from '../../src/checks/scenario/schedule.ts'
 import { decodeFile } from '../../src/contract/decode-text.ts'
 import { bare, double, plainWords, single, type Quote, type Reading, type TextParser } from './kit.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../src/checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../src/checks/scenario/scenario.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import type { SwarmNews, SwarmTask } from '../../src/contract/swarm.ts'
 import { readLab } from '../../src/lab/read-lab.ts'

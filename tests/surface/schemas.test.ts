@@ -22,7 +22,7 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     linkPath: ['src/contract/link-encoding.ts', 'LINK_PATH'],
     linkVersion: ['src/contract/link-encoding.ts', 'VERSION'],
   },
-  'recorded-run': { run: ['src/checks/explore/schedule.ts', 'scheduleSchema'] },
+  'recorded-run': { run: ['src/checks/scenario/schedule.ts', 'scheduleSchema'] },
   'exported-project': {
     manifest: ['src/lab/export/manifest.ts', 'manifestSchema'],
     manifestPath: ['src/lab/export/manifest.ts', 'MANIFEST'],

@@ -20,12 +20,11 @@ export const QUICK: Record<string, string> = {
 const SLOW: Record<string, string> = {
   authoring: 'check-budget editing mutant-diffs sharing',
   bench: 'cases options',
-  checks: `defence/defence defence/disguise explore/discover explore/explore explore/planted-races
-    explore/point-of-no-return explore/swarm grade/bill grade/brokers grade/causes grade/cluster grade/draw
-    grade/experiment grade/failures grade/faults grade/invariants grade/learner-tests grade/logic-causes
-    grade/machine-failure grade/promises grade/races grade/results grade/start-up-crash grade/undecided
-    grade/variations
-    locate/locate rules/rules`,
+  checks: `bisect/point-of-no-return defence/defence defence/disguise explore/explore explore/planted-races
+    grade/bill grade/brokers grade/causes grade/cluster grade/draw grade/experiment grade/failures grade/faults
+    grade/invariants grade/learner-tests grade/logic-causes grade/machine-failure grade/promises grade/races
+    grade/results grade/start-up-crash grade/undecided grade/variations locate/locate rules/rules search/discover
+    search/swarm`,
   contract: 'files link',
   course: `certify/self-study lesson/content lesson/course lesson/load lesson/untrusted review/content
     sitting/editions sitting/file sitting/kinds sitting/released`,

@@ -1,13 +1,13 @@
 import { msToNs, type Ns } from '../../lib/time.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { runBranch } from './branch.ts'
-import { getViolationSignature, type Violation } from './violation.ts'
+import { getViolationSignature, type Violation } from '../scenario/violation.ts'
 import { listDecisionPoints, type Deviation } from './decisions.ts'
 import { computeStateDigest } from './state-digest.ts'
 import { StartPoint, type ExploreDeps } from './start-point.ts'
-import type { Schedule } from './schedule.ts'
-import { findViolations, recordBaseline, digestRunHistory, type Baseline } from './baseline.ts'
-import { nothingSucceeded, computeReach } from './reach.ts'
+import type { Schedule } from '../scenario/schedule.ts'
+import { findViolations, recordBaseline, digestRunHistory, type Baseline } from '../scenario/baseline.ts'
+import { nothingSucceeded, computeReach } from '../scenario/reach.ts'
 import { Trace, type Entry } from './causal-trace.ts'
 
 export interface ExploreBounds {

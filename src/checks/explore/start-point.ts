@@ -4,9 +4,9 @@ import type { Ns } from '../../lib/time.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import type { Deviation } from './decisions.ts'
 import type { Histories } from './process-hashes.ts'
-import type { CauseFinder } from './reach.ts'
-import type { PlainRequest, Scenario } from './scenario.ts'
-import { sendSetUp } from './set-up-requests.ts'
+import type { CauseFinder } from '../scenario/reach.ts'
+import type { PlainRequest, Scenario } from '../scenario/scenario.ts'
+import { sendSetUp } from '../scenario/set-up-requests.ts'
 
 export interface ExploreDeps {
   lab: Lab

@@ -1,5 +1,5 @@
 import { formatRequestLabel } from '../search/finding-text.ts'
-import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
+import { getResponseStatus, succeeded } from '../scenario/sent-requests.ts'
 import { duringFault, getFaultedLink } from './plan.ts'
 import type { Rule } from './rule.ts'
 import { callsOn, interleaveLists, linkName } from './survey.ts'

@@ -2,8 +2,8 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Finding, Probe, Scenario } from '../../contract/swarm.ts'
 import { formatLabCall, quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
-import { extractSentRequests } from '../explore/sent-requests.ts'
-import { listSetUpRequests } from '../explore/set-up-requests.ts'
+import { extractSentRequests } from '../scenario/sent-requests.ts'
+import { listSetUpRequests } from '../scenario/set-up-requests.ts'
 import { nameCheck } from './saved-check.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { CrashLines, Finding, Scenario } from '../../contract/swarm.ts'
-import type { Schedule } from '../explore/schedule.ts'
+import type { Schedule } from '../scenario/schedule.ts'
 import type { GradeWorld } from '../grade/advance-time.ts'
 import { findLastKills, locateCrash, type LocatedCrash } from '../grade/cause/crashes.ts'
 import { Sources } from '../grade/cause/learner-sources.ts'

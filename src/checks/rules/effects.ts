@@ -1,7 +1,7 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'
-import { getWriteMarker } from '../explore/workload.ts'
+import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../scenario/sent-requests.ts'
+import { getWriteMarker } from '../scenario/workload.ts'
 import type { Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
 

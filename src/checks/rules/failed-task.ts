@@ -1,6 +1,6 @@
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
-import { succeeded } from '../explore/sent-requests.ts'
+import { succeeded } from '../scenario/sent-requests.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { extractJobs, findJobSuccess, type Job } from './messages.ts'
 import { Plan } from './plan.ts'

@@ -1,5 +1,5 @@
 import type { Finding, SwarmNews } from '../../contract/swarm.ts'
-import { getEndpointName, getResponseStatus } from '../explore/sent-requests.ts'
+import { getEndpointName, getResponseStatus } from '../scenario/sent-requests.ts'
 import type { Subject } from '../search/reproducer.ts'
 import { retrySeed } from '../search/retry.ts'
 import { describeViolation, recordRun } from './finding.ts'

@@ -1,5 +1,5 @@
 import type { Finding, Scenario } from '../../contract/swarm.ts'
-import type { Swarm } from '../explore/swarm.ts'
+import type { Swarm } from '../search/swarm.ts'
 import { search, type Budget, type Host } from '../search/driver.ts'
 import { injectRandomFaults, type RunListener } from '../search/random-strategy.ts'
 import type { Subject } from '../search/reproducer.ts'

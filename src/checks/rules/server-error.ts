@@ -1,5 +1,5 @@
 import { formatRequestLabel } from '../search/finding-text.ts'
-import { getResponseBody, getResponseStatus, succeeded } from '../explore/sent-requests.ts'
+import { getResponseBody, getResponseStatus, succeeded } from '../scenario/sent-requests.ts'
 import type { Run } from './trial-runner.ts'
 import { aimAtFailedTasks, judgeTasks } from './failed-task.ts'
 import { findPrintedException, OF_THE_SURROUNDINGS } from './printed-exception.ts'

@@ -1,5 +1,5 @@
 import type { Trial } from '../../contract/swarm.ts'
-import { listKinds } from '../explore/schedule.ts'
+import { listKinds } from '../scenario/schedule.ts'
 import type { Strategy } from '../search/driver.ts'
 import { judgeBaseline } from '../search/random-strategy.ts'
 import type { Subject } from '../search/reproducer.ts'

@@ -4,15 +4,15 @@ import type { RunRequest } from '../../contract/run.ts'
 import type { PlannedRequest } from '../../contract/swarm.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import type { ScenarioResult } from '../explore/play-scenario.ts'
-import { dedupeRequests, formatRequestLine } from '../explore/scenario.ts'
+import type { ScenarioResult } from '../scenario/play-scenario.ts'
+import { dedupeRequests, formatRequestLine } from '../scenario/scenario.ts'
 import {
   getEndpointName,
   extractSentRequests,
   getResponseStatus,
   succeeded,
   type SentRequest,
-} from '../explore/sent-requests.ts'
+} from '../scenario/sent-requests.ts'
 import type { Action, Link } from './action.ts'
 import { sliceTrialEvents, ofKind, listScenarioSteps, type TrialRunner, type Run } from './trial-runner.ts'
 import { findFailurePoints, type FailurePoint } from './failure-points.ts'

@@ -1,7 +1,7 @@
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { faultInWords, withoutHosts } from '../search/finding-text.ts'
-import { formatRequestLine } from '../explore/scenario.ts'
-import { getResponseStatus } from '../explore/sent-requests.ts'
+import { formatRequestLine } from '../scenario/scenario.ts'
+import { getResponseStatus } from '../scenario/sent-requests.ts'
 import type { Run } from './trial-runner.ts'
 import type { RuleViolation } from './rule.ts'
 

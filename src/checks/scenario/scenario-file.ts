@@ -11,7 +11,7 @@ import {
   type PlannedRequest,
   type Probe,
   type Scenario,
-} from '../explore/scenario.ts'
+} from './scenario.ts'
 import { durationMs } from '../../lab/duration.ts'
 import { readYaml } from '../../course/lesson/yaml.ts'
 import { parseKubectl } from './written-kubectl.ts'

@@ -1,6 +1,6 @@
 import { nextFloat, seedStream } from '../../lib/random.ts'
-import type { ScenarioResult } from '../explore/play-scenario.ts'
-import type { Injected } from '../explore/schedule.ts'
+import type { ScenarioResult } from '../scenario/play-scenario.ts'
+import type { Injected } from '../scenario/schedule.ts'
 
 /**
  * Moves a schedule's first crash into the handling of a request, as `baseline` (a run without faults) shows it. A request

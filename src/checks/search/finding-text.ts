@@ -1,10 +1,10 @@
 import type { FaultSpec } from '../../contract/faults.ts'
 import type { Trial, Violation } from '../../contract/swarm.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { getInjectionDuration } from '../explore/random-faults.ts'
-import { formatRequestLine } from '../explore/scenario.ts'
-import type { Injected } from '../explore/schedule.ts'
-import { getEndpointName, type SentRequest } from '../explore/sent-requests.ts'
+import { getInjectionDuration } from './random-faults.ts'
+import { formatRequestLine } from '../scenario/scenario.ts'
+import type { Injected } from '../scenario/schedule.ts'
+import { getEndpointName, type SentRequest } from '../scenario/sent-requests.ts'
 
 /** In ms, as in a fault. */
 const DAY = 86_400_000

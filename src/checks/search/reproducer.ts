@@ -1,11 +1,11 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Finding, Recording, Trial } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
-import { getInjectionDuration } from '../explore/random-faults.ts'
-import type { Scenario } from '../explore/scenario.ts'
-import { removeParts } from '../explore/shrink.ts'
-import type { Swarm } from '../explore/swarm.ts'
-import { nameCause, type Violation } from '../explore/violation.ts'
+import { getInjectionDuration } from './random-faults.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { removeParts } from './shrink.ts'
+import type { Swarm } from './swarm.ts'
+import { nameCause, type Violation } from '../scenario/violation.ts'
 import { narrateTrial, formatFindingTitle } from './finding-text.ts'
 
 /** What is searched. */

@@ -1,5 +1,5 @@
 import type { Finding, SwarmNews } from '../../contract/swarm.ts'
-import { nameCause } from '../explore/violation.ts'
+import { nameCause } from '../scenario/violation.ts'
 import { Reproducer, type Subject } from './reproducer.ts'
 
 /**

@@ -9,7 +9,7 @@ import { hasPassed, toSwarmJson, type ReportedFinding, type SearchResult } from 
 import { awaitUntilDeadline } from '../findings/deadline.ts'
 import { searchByRules, TOO_SHORT } from '../findings/search.ts'
 import { saveFinding, writeReports, type Outputs } from '../findings/write.ts'
-import { SEEDS_PER_BOOT } from '../../checks/explore/swarm.ts'
+import { SEEDS_PER_BOOT } from '../../checks/search/swarm.ts'
 import { plural } from '../../lib/plural.ts'
 import type { BrowserName } from '../browser/browser.ts'
 import { FAILED, OK } from '../../node/errors.ts'

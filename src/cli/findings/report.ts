@@ -1,4 +1,4 @@
-import { describeInjection, type Schedule } from '../../checks/explore/schedule.ts'
+import { describeInjection, type Schedule } from '../../checks/scenario/schedule.ts'
 import type { CrashLines, Finding } from '../../contract/swarm.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { plural } from '../../lib/plural.ts'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import type { Schedule } from '../../checks/explore/schedule.ts'
+import type { Schedule } from '../../checks/scenario/schedule.ts'
 import type { SavedFinding } from '../../contract/finding-link.ts'
 import type { LinkMoment } from '../../contract/link.ts'
 import type { Finding } from '../../contract/swarm.ts'

@@ -13,9 +13,9 @@ import {
 import { reachSchema } from '../../contract/workload.ts'
 import type { ExploreBounds } from '../../checks/explore/explore.ts'
 import type { Experiment } from '../../checks/chaos/experiment.ts'
-import type { Injected } from '../../checks/explore/schedule.ts'
-import { scheduleSchema, type Schedule } from '../../checks/explore/schedule.ts'
-import type { PlainRequest, PlannedRequest, Scenario } from '../../checks/explore/scenario.ts'
+import type { Injected } from '../../checks/scenario/schedule.ts'
+import { scheduleSchema, type Schedule } from '../../checks/scenario/schedule.ts'
+import type { PlainRequest, PlannedRequest, Scenario } from '../../checks/scenario/scenario.ts'
 
 /** Calls from the command to a searching sandbox. Each has one result; some report progress before it. */
 export interface Project {

@@ -1,4 +1,4 @@
-import { MAX_GATHERED, type PlainRequest, type Scenario } from '../../checks/explore/scenario.ts'
+import { MAX_GATHERED, type PlainRequest, type Scenario } from '../../checks/scenario/scenario.ts'
 import { scheduleRequests, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Reach } from '../../contract/workload.ts'

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { DEFAULT_SCENARIO, withHeaders, type PlainRequest } from '../../checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO, withHeaders, type PlainRequest } from '../../checks/scenario/scenario.ts'
 import type { ScenarioFile, WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { withSetUp } from '../../checks/scenario/set-up.ts'
 import { parseHeader } from '../../checks/scenario/written-request.ts'

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import type { Header } from '../../checks/explore/scenario.ts'
+import type { Header } from '../../checks/scenario/scenario.ts'
 import { parseScenario, type ScenarioFile, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 

@@ -1,6 +1,6 @@
 import type { CheckRequest, Verdict } from '../../contract/grade.ts'
 import type { PlainRequest } from '../../contract/swarm.ts'
-import { dedupeRequests } from '../../checks/explore/scenario.ts'
+import { dedupeRequests } from '../../checks/scenario/scenario.ts'
 import { runChecks, type CheckDeps } from '../../checks/grade/run-checks.ts'
 
 /** Runs a project's checks and collects the different requests that they send: the traffic that its author expects. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ProcessFactory } from '../../../src/contract/process.ts'
-import { firstDifference } from '../../../src/checks/explore/compare-logs.ts'
+import { firstDifference } from '../../../src/checks/search/compare-logs.ts'
 import { getFailureSignature, type ExploreResult } from '../../../src/checks/explore/explore.ts'
 import { Histories } from '../../../src/checks/explore/process-hashes.ts'
 import { factoryOf, makeWorld } from '../../kernel/fake-process.ts'

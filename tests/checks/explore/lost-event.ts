@@ -2,7 +2,7 @@ import type { Lab } from '../../../src/contract/lab.ts'
 import type { ProcessFactory, ProcessOutput } from '../../../src/contract/process.ts'
 import { explore, type ExploreBounds, type ExploreResult } from '../../../src/checks/explore/explore.ts'
 import { Histories } from '../../../src/checks/explore/process-hashes.ts'
-import type { PlainRequest, Probe, Scenario } from '../../../src/checks/explore/scenario.ts'
+import type { PlainRequest, Probe, Scenario } from '../../../src/checks/scenario/scenario.ts'
 import { factoryOf, lab, makeWorld, service, str, text, type Script, type Turn } from '../../kernel/fake-process.ts'
 import { http } from '../../kernel/scripts.ts'
 

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import { DEFAULT_SCENARIO, spreadRequests } from '../../../src/checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO, spreadRequests } from '../../../src/checks/scenario/scenario.ts'
 import { parseRequest } from '../../../src/checks/scenario/written-request.ts'
 import { getFileText, type Files } from '../../../src/contract/files.ts'
 import type { Finding, SwarmNews } from '../../../src/contract/swarm.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { aimCrash } from '../../../src/checks/search/aim-crash.ts'
 import { narrateTrial } from '../../../src/checks/search/finding-text.ts'
-import type { ScenarioResult } from '../../../src/checks/explore/play-scenario.ts'
+import type { ScenarioResult } from '../../../src/checks/scenario/play-scenario.ts'
 import type { Injected } from '../../../src/contract/swarm.ts'
 import { MS } from '../../../src/lib/time.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { DEFAULT_SCENARIO } from '../../../../src/checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../../../src/checks/scenario/scenario.ts'
 import type { SwarmListener } from '../../../../src/contract/runtime.ts'
 import type { Finding, SwarmRequest } from '../../../../src/contract/swarm.ts'
 import { createStores } from '../../../../src/page/shell/stores/stores.ts'

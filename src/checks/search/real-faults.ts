@@ -1,6 +1,6 @@
 import type { WorldCommand } from '../../contract/commands.ts'
 import type { Ns } from '../../lib/time.ts'
-import { toScheduleCommands, type Injected } from './schedule.ts'
+import { toScheduleCommands, type Injected } from '../scenario/schedule.ts'
 
 /** About when Linux gives up a connection on which nothing is acknowledged (tcp_retries2). */
 const GIVES_UP_MS = 15 * 60_000

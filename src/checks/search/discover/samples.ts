@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record.ts'
-import { inRound } from '../workload.ts'
+import { inRound } from '../../scenario/workload.ts'
 import { toArrayOrEmpty, toSchemaNode, resolve, stringifyValue, type Node } from './operations.ts'
 import { matchesSchemaPattern, generateMatchingText } from './pattern.ts'
 

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { buildRequest } from '../../../src/checks/explore/discover/build-request.ts'
-import { parseOperations } from '../../../src/checks/explore/discover/operations.ts'
-import { generateMatchingText } from '../../../src/checks/explore/discover/pattern.ts'
-import { guessRoutes } from '../../../src/checks/explore/discover/source-routes.ts'
-import { inRound } from '../../../src/checks/explore/workload.ts'
+import { buildRequest } from '../../../src/checks/search/discover/build-request.ts'
+import { parseOperations } from '../../../src/checks/search/discover/operations.ts'
+import { generateMatchingText } from '../../../src/checks/search/discover/pattern.ts'
+import { guessRoutes } from '../../../src/checks/search/discover/source-routes.ts'
+import { inRound } from '../../../src/checks/scenario/workload.ts'
 
 const ORIGIN = 'http://api:8000'
 const withBody = (schema: unknown, schemas = {}, type = 'application/json') => ({

@@ -1,7 +1,7 @@
 import type { Step, Yield } from '../../../contract/workload.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
-import { getResponseBody, getHeaderValues, type SentRequest } from '../sent-requests.ts'
+import { getResponseBody, getHeaderValues, type SentRequest } from '../../scenario/sent-requests.ts'
 import type { Slot } from './build-request.ts'
 import { toSchemaNode, type Operation } from './operations.ts'
 import { UnquotedNumber, isNumeric } from './samples.ts'

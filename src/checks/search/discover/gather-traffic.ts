@@ -3,7 +3,7 @@ import type { Lab } from '../../../contract/lab.ts'
 import type { Scenario, SwarmPlan } from '../../../contract/swarm.ts'
 import type { Reach, Step } from '../../../contract/workload.ts'
 import type { World } from '../../../kernel/index.ts'
-import { sliceRequestEvents, computeReach, type CauseFinder } from '../reach.ts'
+import { sliceRequestEvents, computeReach, type CauseFinder } from '../../scenario/reach.ts'
 import {
   dedupeRequests,
   MAX_GATHERED,
@@ -11,9 +11,9 @@ import {
   withHeaders,
   formatRequestLine,
   type PlainRequest,
-} from '../scenario.ts'
-import { describeMissingResponse, getResponseStatus, succeeded } from '../sent-requests.ts'
-import { listSetUpRequests } from '../set-up-requests.ts'
+} from '../../scenario/scenario.ts'
+import { describeMissingResponse, getResponseStatus, succeeded } from '../../scenario/sent-requests.ts'
+import { listSetUpRequests } from '../../scenario/set-up-requests.ts'
 import { Attempts, type Attempt } from './attempts.ts'
 import { chooseSteps, pruneWorkload } from './choose-steps.ts'
 import { findOperations, type ServiceOperations } from './find-operations.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { Lab } from '../../../src/contract/lab.ts'
-import { findAnomalies } from '../../../src/checks/explore/anomalies.ts'
+import { findAnomalies } from '../../../src/checks/scenario/anomalies.ts'
 import { ANOMALIES } from '../../../src/contract/swarm.ts'
 
 const LAB = { name: 'x', services: [{ name: 'kafka', broker: 'kafka' }] } as unknown as Lab

@@ -1,7 +1,7 @@
 import type { ProcessFactory } from '../../../src/contract/process.ts'
 import type { Lab } from '../../../src/contract/lab.ts'
-import { spreadRequests, type PlainRequest, type Scenario } from '../../../src/checks/explore/scenario.ts'
-import { Swarm } from '../../../src/checks/explore/swarm.ts'
+import { spreadRequests, type PlainRequest, type Scenario } from '../../../src/checks/scenario/scenario.ts'
+import { Swarm } from '../../../src/checks/search/swarm.ts'
 import { factoryOf, lab, makeWorld, service, str, text, type Script } from '../../kernel/fake-process.ts'
 import { echoServer, http } from '../../kernel/scripts.ts'
 

@@ -1,7 +1,7 @@
 import type { FaultSpec } from '../../contract/faults.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import { nextFloat, seedStream, type RngState } from '../../lib/random.ts'
-import type { Injected } from './schedule.ts'
+import type { Injected } from '../scenario/schedule.ts'
 
 /** What a fault can affect: links between services, the services themselves, and those that may crash. */
 export interface Targets {

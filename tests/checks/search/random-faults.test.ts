@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { faultScopeSchema, faultSpecSchema } from '../../../src/contract/faults.ts'
-import { drawSchedule, shortenInjection, type Targets } from '../../../src/checks/explore/random-faults.ts'
-import { describeInjection as inWords, type Injected } from '../../../src/checks/explore/schedule.ts'
-import { removeParts, shrinkEach } from '../../../src/checks/explore/shrink.ts'
+import { drawSchedule, shortenInjection, type Targets } from '../../../src/checks/search/random-faults.ts'
+import { describeInjection as inWords, type Injected } from '../../../src/checks/scenario/schedule.ts'
+import { removeParts, shrinkEach } from '../../../src/checks/search/shrink.ts'
 
 const TARGETS: Targets = {
   links: [

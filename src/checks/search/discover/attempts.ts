@@ -1,6 +1,6 @@
 import type { Step } from '../../../contract/workload.ts'
-import { withHeaders, type Header } from '../scenario.ts'
-import { getResponseStatus, succeeded, type SentRequest } from '../sent-requests.ts'
+import { withHeaders, type Header } from '../../scenario/scenario.ts'
+import { getResponseStatus, succeeded, type SentRequest } from '../../scenario/sent-requests.ts'
 import { buildRequest, type Slot } from './build-request.ts'
 import { isReference, KnownValues, buildPlaceholder, type KnownValue } from './known-values.ts'
 import { formatEndpoint, type Operation } from './operations.ts'

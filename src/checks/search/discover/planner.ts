@@ -1,7 +1,7 @@
-import type { Scenario } from '../scenario.ts'
-import { sendSetUp, listSetUpRequests } from '../set-up-requests.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { sendSetUp, listSetUpRequests } from '../../scenario/set-up-requests.ts'
 import type { SwarmDeps } from '../swarm.ts'
-import { describeFirstFailure, warmUp } from '../warm-up.ts'
+import { describeFirstFailure, warmUp } from '../../scenario/warm-up.ts'
 import { gatherTraffic, type SuppliedRequests, type Project, type Traffic } from './gather-traffic.ts'
 
 type Booted = Awaited<ReturnType<SwarmDeps['boot']>>

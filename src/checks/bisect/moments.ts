@@ -1,6 +1,6 @@
 import type { Ns } from '../../lib/time.ts'
 import { arrivesAt, type KernelEvent, type State, type World } from '../../kernel/index.ts'
-import { firstLine } from './first-line.ts'
+import { firstLine } from '../explore/first-line.ts'
 
 /** Bytes that arrive at one end of a connection. */
 export interface Message {

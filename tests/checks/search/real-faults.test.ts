@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { toRealisticCommands } from '../../../src/checks/explore/real-faults.ts'
-import type { Injected } from '../../../src/checks/explore/schedule.ts'
+import { toRealisticCommands } from '../../../src/checks/search/real-faults.ts'
+import type { Injected } from '../../../src/checks/scenario/schedule.ts'
 import type { LabService } from '../../../src/contract/lab.ts'
 import type { World } from '../../../src/kernel/index.ts'
 import { MS, SECOND } from '../../../src/lib/time.ts'

@@ -1,9 +1,9 @@
 import type { Step, Workload } from '../../../contract/workload.ts'
 import { SECOND } from '../../../lib/time.ts'
 import type { World } from '../../../kernel/index.ts'
-import { DEFAULT_REQUEST_INTERVAL, withHeaders, type Header, type PlainRequest } from '../scenario.ts'
-import { getResponseBody, SentRequests, type SentRequest } from '../sent-requests.ts'
-import { Flow } from '../workload.ts'
+import { DEFAULT_REQUEST_INTERVAL, withHeaders, type Header, type PlainRequest } from '../../scenario/scenario.ts'
+import { getResponseBody, SentRequests, type SentRequest } from '../../scenario/sent-requests.ts'
+import { Flow } from '../../scenario/workload.ts'
 
 /** Tries requests one after the other, in a world that is thrown away afterwards. */
 export class Trials {

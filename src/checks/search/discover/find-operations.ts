@@ -1,7 +1,7 @@
 import type { Files } from '../../../contract/files.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
-import { getResponseBody, getResponseStatus } from '../sent-requests.ts'
+import { getResponseBody, getResponseStatus } from '../../scenario/sent-requests.ts'
 import { toSchemaNode, parseOperations, readBasePath, resolve, type Operation } from './operations.ts'
 import type { Origin } from './origins.ts'
 import { guessRoutes, listPythonSources, type Source } from './source-routes.ts'

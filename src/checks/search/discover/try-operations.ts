@@ -1,6 +1,6 @@
 import type { LabService } from '../../../contract/lab.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
-import { getResponseBody, succeeded } from '../sent-requests.ts'
+import { getResponseBody, succeeded } from '../../scenario/sent-requests.ts'
 import type { Attempt, Attempts } from './attempts.ts'
 import { listJsonLeaves } from './known-values.ts'
 import type { Operation } from './operations.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Injected } from '../../../src/checks/explore/schedule.ts'
-import { getResponseBody, extractSentRequests, getResponseStatus } from '../../../src/checks/explore/sent-requests.ts'
-import { getWriteMarker } from '../../../src/checks/explore/workload.ts'
+import type { Injected } from '../../../src/checks/scenario/schedule.ts'
+import { getResponseBody, extractSentRequests, getResponseStatus } from '../../../src/checks/scenario/sent-requests.ts'
+import { getWriteMarker } from '../../../src/checks/scenario/workload.ts'
 import { MS } from '../../../src/lib/time.ts'
 import { collection, describing, discover, taking, type Handler } from './fake-api.ts'
 

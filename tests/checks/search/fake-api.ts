@@ -1,8 +1,8 @@
 import type { Files } from '../../../src/contract/files.ts'
 import type { LabService } from '../../../src/contract/lab.ts'
-import { Planner } from '../../../src/checks/explore/discover/planner.ts'
-import { DEFAULT_SCENARIO, type PlainRequest, type Scenario } from '../../../src/checks/explore/scenario.ts'
-import { Swarm } from '../../../src/checks/explore/swarm.ts'
+import { Planner } from '../../../src/checks/search/discover/planner.ts'
+import { DEFAULT_SCENARIO, type PlainRequest, type Scenario } from '../../../src/checks/scenario/scenario.ts'
+import { Swarm } from '../../../src/checks/search/swarm.ts'
 import { parseJson } from '../../../src/lib/parse-json.ts'
 import { booted, lab, service, str, text, type Script } from '../../kernel/fake-process.ts'
 

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record.ts'
-import type { PlainRequest } from '../scenario.ts'
+import type { PlainRequest } from '../../scenario/scenario.ts'
 import { FORM, MULTIPART, toSchemaNode, stringifyValue, type Node, type Operation } from './operations.ts'
 import { UnquotedNumber, Samples, type Style } from './samples.ts'
 

@@ -1,13 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
-import { Steering } from '../../../src/checks/explore/counterfactuals.ts'
-import { bisectBranch } from '../../../src/checks/explore/failed-branch.ts'
-import { lastSuccess } from '../../../src/checks/explore/last-success.ts'
-import type { Scenario } from '../../../src/checks/explore/scenario.ts'
-import type { Schedule } from '../../../src/checks/explore/schedule.ts'
-import type { Bounds } from '../../../src/checks/explore/point-of-no-return.ts'
+import { Steering } from '../../../src/checks/bisect/counterfactuals.ts'
+import { bisectBranch } from '../../../src/checks/bisect/failed-branch.ts'
+import { lastSuccess } from '../../../src/checks/bisect/last-success.ts'
+import type { Scenario } from '../../../src/checks/scenario/scenario.ts'
+import type { Schedule } from '../../../src/checks/scenario/schedule.ts'
+import type { Bounds } from '../../../src/checks/bisect/point-of-no-return.ts'
 import { pointOfNoReturnText } from '../../../src/views/reducers/index.ts'
 import { factoryOf, makeWorld } from '../../kernel/fake-process.ts'
-import { exploreLab, LAB, SCENARIO, scripts } from './lost-event.ts'
+import { exploreLab, LAB, SCENARIO, scripts } from '../explore/lost-event.ts'
 
 /** Returns the schedule of the branch that loses an event between the mark and the crash. */
 async function lostEvent(): Promise<Schedule> {

@@ -1,5 +1,5 @@
 import { parseJson } from '../../../lib/parse-json.ts'
-import { getResponseBody, type SentRequest } from '../sent-requests.ts'
+import { getResponseBody, type SentRequest } from '../../scenario/sent-requests.ts'
 import {
   JSON_TYPE,
   toArrayOrEmpty,
