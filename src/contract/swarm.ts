@@ -157,10 +157,10 @@ export const findingSchema = z.object({
   debug: z.optional(debugTargetSchema),
   /** The shortest run, one line for each fault and request. */
   steps: z.optional(z.array(z.string())),
-  /** The cure in one sentence, and the lesson that teaches it. */
+  /** The fix in one sentence, and the lesson that teaches it. */
   advice: z.optional(z.string()),
   lesson: z.optional(z.object({ id: z.string().check(z.regex(/^[\w-]+\/[\w-]+$/)), title: z.string() })),
-  /** A pytest check that fails until the bug is cured. `name` is that of its function, without `test_`. */
+  /** A pytest check that fails until the bug is fixed. `name` is that of its function, without `test_`. */
   check: z.optional(z.object({ name: z.string().check(z.regex(/^\w+$/)), text: z.string() })),
 })
 export type Finding = z.infer<typeof findingSchema>

@@ -105,8 +105,8 @@ it('[E45] [E46] a crash names its lines, and its check fails until they are one 
   const saved = { ...BANK, 'checks/test_saved.py': finding.check!.text }
   const failed = await faultline(inFolder(saved), 'test', '.', '--seeds', '1')
   expect(failed.stdout).toContain('bank was killed after line 10, before line 12 of bank/main.py.')
-  const cured = BANK['bank/main.py']!.replace(/-1"\)[^]*/, '0")\n')
-  expect((await faultline(inFolder({ ...saved, 'bank/main.py': cured }), 'test', '.', '--seeds', '1')).code).toBe(0)
+  const fixed = BANK['bank/main.py']!.replace(/-1"\)[^]*/, '0")\n')
+  expect((await faultline(inFolder({ ...saved, 'bank/main.py': fixed }), 'test', '.', '--seeds', '1')).code).toBe(0)
 })
 
 it('[PG19] [E30] the page and the command find the same by the general rules', async () => {

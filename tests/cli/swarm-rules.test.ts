@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { faultline, folder } from './faultline.ts'
 
 /** Notes that belong to a user. The swarm has to sign up and log in, and to pass on the token and the note's id. */
-const main = (isCured: boolean): string => `import uuid
+const main = (isFixed: boolean): string => `import uuid
 
 import httpx2
 from fastapi import Depends, FastAPI, HTTPException
@@ -55,7 +55,7 @@ def read(note_id: str):
     try:
         return store.get(f"/{note_id}").raise_for_status().json()
     except httpx2.HTTPError:
-        raise HTTPException(${isCured ? 502 : 404}, "<b>no</b> such note")
+        raise HTTPException(${isFixed ? 502 : 404}, "<b>no</b> such note")
 `
 
 const STORE = `from pathlib import Path

@@ -6,7 +6,7 @@ import { chooseOptions } from './options.ts'
 import { writeTemplate } from './own-tests.ts'
 import type { SecretDraw } from './secret-draw.ts'
 import { runWith, type Subject } from './subject.ts'
-import type { Sighting, Survey } from './survey.ts'
+import type { Reproduction, Survey } from './survey.ts'
 
 export type Kind = 'bug' | 'harmless' | 'catch'
 
@@ -31,7 +31,7 @@ export class Examiner {
   readonly #tools: Tools
   #untried: Mistake[]
   /** These resemble earlier challenges, so they wait until there are no others. */
-  readonly #spare: { mistake: Mistake; sighting: Sighting }[] = []
+  readonly #spare: { mistake: Mistake; reproduction: Reproduction }[] = []
   /** The places and the symptoms so far. */
   readonly #used = new Set<string>()
   #crashesLeft: number
@@ -49,8 +49,8 @@ export class Examiner {
     const { survey } = this.#tools
     const likely = this.#untried.filter((one) => !one.isDeclaration && survey.reaches(one))
     for (const mistake of likely.slice(0, TRIES.first)) {
-      const sighting = await survey.sight(mistake)
-      const challenge = sighting && (await this.#make(kind, mistake, sighting))
+      const reproduction = await survey.reproduce(mistake)
+      const challenge = reproduction && (await this.#make(kind, mistake, reproduction))
       if (challenge) return challenge
     }
     return null
@@ -71,16 +71,16 @@ export class Examiner {
       if (!mistake || (tries >= TRIES.each && this.#spare.length > 0)) break
       this.#untried = this.#untried.filter((one) => one !== mistake)
       this.#triesLeft--
-      const sighting = await survey.sight(mistake, kind === 'catch')
-      if (!sighting) continue
-      const { symptom } = sighting
+      const reproduction = await survey.reproduce(mistake, kind === 'catch')
+      if (!reproduction) continue
+      const { symptom } = reproduction
       // Nobody sees the symptom of a bug to catch.
       const isRepeat = kind !== 'catch' && this.#used.has(describeSymptom(symptom))
       if (isRepeat || (isCrash(symptom) && this.#crashesLeft <= 0)) {
-        this.#spare.push({ mistake, sighting })
+        this.#spare.push({ mistake, reproduction })
         continue
       }
-      const challenge = await this.#make(kind, mistake, sighting)
+      const challenge = await this.#make(kind, mistake, reproduction)
       if (challenge) return challenge
     }
     return null
@@ -89,19 +89,19 @@ export class Examiner {
   /** Settles for a mistake that resembles an earlier challenge. */
   async findRepeat(kind: Kind): Promise<Challenge | null> {
     while (this.#spare.length > 0) {
-      const { mistake, sighting } = this.#spare.shift()!
-      const challenge = await this.#make(kind, mistake, sighting)
+      const { mistake, reproduction } = this.#spare.shift()!
+      const challenge = await this.#make(kind, mistake, reproduction)
       if (challenge) return challenge
     }
     return null
   }
 
   /** [DF2] A harmless review is the twin of a proved bug, so it has the same look, options and cost. */
-  async #make(kind: Kind, mistake: Mistake, sighting: Sighting): Promise<Challenge | null> {
+  async #make(kind: Kind, mistake: Mistake, reproduction: Reproduction): Promise<Challenge | null> {
     const { subject, changes, survey, draw, seed } = this.#tools
     const { id, file, source, definition } = mistake
     const { change, line, twin } = await changes.disguise(mistake, seed)
-    const proof = twin && (await survey.prove(change, sighting, this.#used.size === 0))
+    const proof = twin && (await survey.prove(change, reproduction, this.#used.size === 0))
     if (!twin || !proof) return null
     if (kind !== 'bug' && !(await survey.isUnchanged(twin, proof))) return null
     const bug: Bug = {
@@ -112,7 +112,7 @@ export class Examiner {
       symptom: describeSymptom(proof.symptom),
       proof: proof.actions,
     }
-    if (kind === 'catch' && !(await failsCheck(subject, bug, sighting.check!))) return null
+    if (kind === 'catch' && !(await failsCheck(subject, bug, reproduction.check!))) return null
 
     this.#untried = this.#untried.filter((one) => one !== mistake)
     this.#used.add(placeOf(mistake)).add(bug.symptom)

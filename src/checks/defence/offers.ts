@@ -8,7 +8,7 @@ import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 
 /** A page can show no more. */
-const MOST = { faults: 10, tokensOfAKind: 3, tokens: 16 }
+const MAX = { faults: 10, tokensOfAKind: 3, tokens: 16 }
 
 type Fault = Omit<SavedFault, 'name'>
 
@@ -33,7 +33,7 @@ export class OfferList {
     const known = all.find((one) => canonicalJson([one.spec, one.scope]) === canonicalJson([spec, scope]))
     if (known) return known
     const fault = { name: nameFault({ spec, scope }), spec, scope }
-    if (!isTrafficFault(spec.type) || this.#faults.length >= MOST.faults || all.some(({ name }) => name === fault.name))
+    if (!isTrafficFault(spec.type) || this.#faults.length >= MAX.faults || all.some(({ name }) => name === fault.name))
       return null
     this.#faults.push(fault)
     return fault
@@ -55,7 +55,7 @@ export class OfferList {
     const unused = tokens.filter((one) => !used.has(one.value))
     const known = unused.find((one) => one.value === value) ?? unused[0]
     if (known) return known.value
-    if (tokens.length >= MOST.tokensOfAKind || this.offers.tokens.length >= MOST.tokens) return tokens[0]?.value ?? null
+    if (tokens.length >= MAX.tokensOfAKind || this.offers.tokens.length >= MAX.tokens) return tokens[0]?.value ?? null
     const words = claims ? Object.entries(claims).map(describeClaim).join(', ') : value.slice(0, 40)
     this.#tokens.set(kind, [...tokens, { name: `${words}${isRefused ? ' (gets 401)' : ''}`, value }])
     return value

@@ -13,11 +13,11 @@ import { isOutcome, type Outcome } from '../grade/request-sender.ts'
 import type { OfferList } from './offers.ts'
 
 /** A trial reports its steps in one line of limited length. */
-const MOST = { steps: 70, times: 30, repeats: 2 }
+const MAX = { steps: 70, times: 30, repeats: 2 }
 /** A shorter pause is no step of its own. */
 const PAUSE = 0.3 * SECOND
 /** A shorter value could occur in a request by chance. */
-const SHORTEST_ID = 6
+const MIN_ID_LENGTH = 6
 
 /** The lesson's own buttons, in the order of a first look: every request twice, and then once under a fault. */
 export function scriptsOfButtons(
@@ -66,7 +66,7 @@ export function scriptOfLog(log: readonly LabEvent[], offers: OfferList, service
     }
   }
   script.pause(log.at(-1)?.t ?? 0)
-  return script.actions.slice(0, MOST.steps)
+  return script.actions.slice(0, MAX.steps)
 }
 
 class Script {
@@ -92,10 +92,10 @@ class Script {
     const times = series?.request.times ?? 1
     const every = series ? Math.ceil((t - series.since) / times / 1e6) : 0
     const isSteady = series && (times === 1 || Math.abs(every - (series.request.every ?? 0)) <= every / 4)
-    if (isSteady && times < MOST.times && every <= 5000) {
+    if (isSteady && times < MAX.times && every <= 5000) {
       Object.assign(series.request, { times: times + 1 }, every > 0 && { every })
       this.busyUntil = t
-    } else if (!(isSteady && times >= MOST.times) && (this.#polls.get(key) ?? 0) < MOST.repeats) {
+    } else if (!(isSteady && times >= MAX.times) && (this.#polls.get(key) ?? 0) < MAX.repeats) {
       this.add({ do: 'send', request }, t)
       this.#series = { key, since: t, request }
       if (request.method === 'GET') this.#polls.set(key, (this.#polls.get(key) ?? 0) + 1)
@@ -124,7 +124,7 @@ class Ids {
     const etags = outcome.headers.filter(([name]) => name.toLowerCase() === 'etag').map(([, value]) => ['etag', value])
     for (const [name, value] of [...etags, ...Object.entries(isRecord(body) ? body : {})] as [string, unknown][]) {
       this.#latest.delete(name)
-      if (typeof value !== 'string' || value.length < SHORTEST_ID || !/\d/.test(value)) continue
+      if (typeof value !== 'string' || value.length < MIN_ID_LENGTH || !/\d/.test(value)) continue
       if (this.#all.has(value) || !this.#sent.includes(value)) this.#latest.set(name, value)
       if (this.#latest.has(name)) this.#all.add(value)
     }

@@ -22,7 +22,7 @@ const EVENTS = { factor: 2, least: 2000 }
 const REACHED = /<reached ([^>]+)>/g
 
 /** Steps of which the last shows a mistake. */
-export interface Sighting extends Script {
+export interface Reproduction extends Script {
   symptom: Symptom
 }
 
@@ -83,9 +83,9 @@ export class Survey {
   }
 
   /** Finds steps that show a mistake. With `inChecks`, it has to show in a response to a check. */
-  async sight(mistake: Mistake, inChecks = false): Promise<Sighting | null> {
+  async reproduce(mistake: Mistake, inChecks = false): Promise<Reproduction | null> {
     const scripts = aimAt(mistake, this.#scriptsFor(inChecks))
-    let found = null as Sighting | null
+    let found = null as Reproduction | null
     const nonsensical = new Set<number>()
     const onEvents = (number: number, steps: LabEvent[][]): void => {
       if (steps.flat().some((event) => event.kind === 'stderr' && NONSENSE.test(event.text))) nonsensical.add(number)
@@ -106,10 +106,10 @@ export class Survey {
   }
 
   /**
-   * [DF3] Shortens a sighting to a proof within the limits, and runs that without the change and with it.
+   * [DF3] Shortens a reproduction to a proof within the limits, and runs that without the change and with it.
    * `isAwaited`: it tries only the likeliest selection of steps.
    */
-  async prove(change: Change, { steps, symptom }: Sighting, isAwaited: boolean): Promise<Proof | null> {
+  async prove(change: Change, { steps, symptom }: Reproduction, isAwaited: boolean): Promise<Proof | null> {
     const trials = shorten(steps).slice(isAwaited ? -1 : 0)
     const main = await this.#tryOn(undefined, trials)
     let proof = null as Proof | null

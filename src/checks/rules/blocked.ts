@@ -57,7 +57,7 @@ export const blocked: Rule = {
         : `for ${Math.round((block.t - block.since) / MS)} ms`
     return {
       title: `${formatRequestLabel(sent)} blocks the event loop ${how}, so ${service} can serve nobody else`,
-      cure: 'blocking',
+      fix: 'blocking',
       event: block,
       request,
       clue: { line: 'event' },

@@ -34,7 +34,7 @@ export const clientError: Rule = {
     const { from, to } = getFaultedLink(run.trial)
     return {
       title: `${formatRequestLabel(sent)} blames the client with status ${status} when ${to} is unavailable`,
-      cure: 'client-error',
+      fix: 'client-error',
       event: sent.outcome!,
       request,
       clue: { service: from, request, line: 'reply' },

@@ -5,7 +5,7 @@ import type { GradeWorld } from '../grade/advance-time.ts'
 import { findLastKills, locateCrash, type LocatedCrash } from '../grade/cause/crashes.ts'
 import { Sources } from '../grade/cause/learner-sources.ts'
 import { crashCheck } from './crash-check.ts'
-import { FIX_ADVICE } from './cures.ts'
+import { FIX_ADVICE } from './fix-advice.ts'
 import type { Project } from './locate.ts'
 
 /** These are about a service's health, on which the line of a crash has no bearing. */
@@ -38,10 +38,10 @@ export async function explainCrash(
   if (!located) return finding
   const crash = summarise(located)
   const check = finding.check ?? crashCheck(finding, log, located.seq, scenario)
-  const cure = located.after && (located.after.change.kind === 'ack' ? 'early-ack' : 'two-steps')
+  const fix = located.after && (located.after.change.kind === 'ack' ? 'early-ack' : 'two-steps')
   return {
     code: crash.lines.at(-1)!,
-    ...(cure && FIX_ADVICE[cure]),
+    ...(fix && FIX_ADVICE[fix]),
     ...finding,
     crash,
     debug: located.debug,

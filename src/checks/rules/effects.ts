@@ -52,7 +52,7 @@ export const countMatchingEffects = (effects: Effect[], { service, what }: Effec
   effects.filter((one) => one.service === service && one.what === what).length
 
 /** How a read that follows a write differs from the same read in the control. */
-interface Sighting {
+interface ReadDifference {
   request: number
   /** The text by which the write is recognised; undefined if the read asks for it by its id. */
   text: string | undefined
@@ -61,9 +61,9 @@ interface Sighting {
 }
 
 /** Compares the reads after a write. It ignores those that fail, and those whose bodies the log has cut. */
-export function compareReadsAfterWrite(write: number, run: Run, control: Run): Sighting[] {
+export function compareReadsAfterWrite(write: number, run: Run, control: Run): ReadDifference[] {
   const written = run.sent[write]!
-  return run.sent.flatMap((read, request): Sighting[] => {
+  return run.sent.flatMap((read, request): ReadDifference[] => {
     const usual = control.sent[request]
     if (request <= write || !read || !usual || !succeeded(usual)) return []
     if (getResponseStatus(read) === 404 && (read.of?.uses.includes(written) ?? true))

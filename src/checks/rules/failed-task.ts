@@ -31,7 +31,7 @@ export function judgeTasks(run: Run): RuleViolation | null {
   const { job, worker, type } = failed
   return {
     title: `${formatRequestLabel(sent)} is accepted, but ${job.name} raises ${type} in ${worker} although nothing is down`,
-    cure: 'failed-task',
+    fix: 'failed-task',
     event: job.delivery,
     write,
     clue: { service: worker, request: write, line: 'traceback' },

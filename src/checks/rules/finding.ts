@@ -2,14 +2,14 @@ import type { Finding, Recording } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
 import { narrateTrial } from '../search/finding-text.ts'
 import { explainCrash } from './crash-finding.ts'
-import { FIX_ADVICE } from './cures.ts'
+import { FIX_ADVICE } from './fix-advice.ts'
 import { locate, type Project } from './locate.ts'
 import type { Rule, RuleViolation } from './rule.ts'
 import { nameCheck, savedCheck } from './saved-check.ts'
 import { formatTrialTimeline } from './timeline.ts'
 import { TRIAL_SEED, type Run, type TrialRunner } from './trial-runner.ts'
 
-/** [E40] Turns the violation of a rule into a finding, with its line of code, its cure and its check. */
+/** [E40] Turns the violation of a rule into a finding, with its line of code, its fix and its check. */
 export async function describeViolation(
   cause: string,
   rule: Rule,
@@ -38,7 +38,7 @@ export async function describeViolation(
     ...(request && { request }),
     recording: recordRun(run, violation.event),
     steps: formatTrialTimeline(run, violation),
-    ...FIX_ADVICE[violation.cure],
+    ...FIX_ADVICE[violation.fix],
     ...(await locate(project, violation, run, runner)),
     check: { name, text: savedCheck(name, violation, run, runner) },
     // [DB10] The read has only noticed what became of the write.

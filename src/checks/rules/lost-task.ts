@@ -56,7 +56,7 @@ export const lostTask: Rule = {
       ).length
       return {
         title: `${formatRequestLabel(sent)} is accepted, but ${job.name} is never finished if ${worker} is killed while working on it`,
-        cure: job.kind === 'message' ? 'early-ack' : job.kind,
+        fix: job.kind === 'message' ? 'early-ack' : job.kind,
         event: job.delivery,
         write,
         clue: { service: worker, request: write, line: 'task', task: findJobFunction(job, run.events) },

@@ -119,14 +119,14 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const sent = run.sent[write]!
   const accepted = `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)}`
   const isCutLater = run.from + run.trial.faults.at(-1)!.at > sent.outcome!.t
-  const [cure, what] = isCrash
+  const [fix, what] = isCrash
     ? (['in-memory', `, but what it wrote is lost when ${to} is killed and restarted`] as const)
     : isCutLater
       ? (['late-commit', ` before its commit, so what it wrote is lost if ${to} then becomes unavailable`] as const)
       : (['swallowed', ` while ${to} is unavailable, but what it wrote is lost`] as const)
   return {
     title: accepted + what,
-    cure,
+    fix,
     event: run.sent[request]!.outcome!,
     request,
     write,
@@ -162,7 +162,7 @@ function unsent(write: number, run: Run, control: Run): RuleViolation | null {
   )
   return {
     title: `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)} while ${to} is unavailable, but ${job.name} for ${consumer} is never sent`,
-    cure: 'swallowed',
+    fix: 'swallowed',
     event: sent.outcome!,
     write,
     clue: { service: from, request: write, line: 'raised' },

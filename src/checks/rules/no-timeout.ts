@@ -42,7 +42,7 @@ export const noTimeout: Rule = {
     const link = `from_=${quotePython(call.from)}, to=${quotePython(call.to)}, since=started`
     return {
       title: `${from} calls ${to} without a timeout, and is still waiting after ten minutes if ${to} hangs`,
-      cure: 'timeout',
+      fix: 'timeout',
       event: call,
       clue: { service: from, request, line: 'call' },
       assertions: [

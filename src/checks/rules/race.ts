@@ -42,7 +42,7 @@ export const race: Rule = {
     const label = `Two requests ${formatRequestLabel(both[0])} at once`
     const second = getResponseStatus(inOrder[1])
     const common = {
-      cure: 'race',
+      fix: 'race',
       event: both[1].outcome ?? run.log.at(-1)!,
       request,
       clue: { request, line: 'handler' },

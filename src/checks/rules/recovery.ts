@@ -86,7 +86,7 @@ async function exited(run: Run, runner: TrialRunner): Promise<RuleViolation | nu
   const { to } = getFaultedLink(run.trial)
   return {
     title: `${service} exits when ${to === DISK ? `${DISK} fails` : `it loses its connection to ${to}`}, and nothing restarts it`,
-    cure: to === DISK ? 'clean-up' : 'exit',
+    fix: to === DISK ? 'clean-up' : 'exit',
     event: exit,
     clue: { service, line: 'traceback' },
     assertions: [`assert lab.running(${quotePython(service)}), lab.logs(${quotePython(service)})[-500:]`],
@@ -121,7 +121,7 @@ async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | n
     title: isLasting
       ? `${from} does not recover from an outage of ${to}: ${seconds} s later, ${formatRequestLabel(sent)} still gets ${got}`
       : `${formatRequestLabel(sent)} gets ${got} although ${to} has been back for ${seconds} s${isPool ? `, because ${from} uses a dead connection` : ''}`,
-    cure: isPool ? 'stale-pool' : to === DISK ? 'clean-up' : 'reconnect',
+    fix: isPool ? 'stale-pool' : to === DISK ? 'clean-up' : 'reconnect',
     event: sent.outcome ?? run.log.at(-1)!,
     request,
     clue: { service: from, request, line: 'traceback' },
@@ -146,7 +146,7 @@ async function deaf(run: Run, runner: TrialRunner): Promise<RuleViolation | null
   if (!waiting || received(await runner.run({ ...run.trial, rest: 2 * LONG_QUIET })).length > 0) return null
   return {
     title: `${from} never receives another message after it has lost its connection to ${to}`,
-    cure: 'reconnect',
+    fix: 'reconnect',
     event: waiting,
     clue: { service: from, line: 'connect' },
     assertions: [

@@ -25,7 +25,7 @@ export async function retryFinding(finding: Finding, subject: Subject, project: 
     : { kind: 'passed', recording: recordRun(run, outcome ?? run.log.at(-1)!) }
 }
 
-/** A request that an edit has broken never meets the fault, which must not pass for a cure. */
+/** A request that an edit has broken never meets the fault, which must not pass for a fix. */
 async function failureWithoutFaults({ trial }: Run, runner: TrialRunner, project: Project): Promise<Finding | null> {
   const baseline = { ...trial, faults: [], rest: 0 }
   const { sent } = await runner.run(baseline)

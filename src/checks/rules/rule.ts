@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Finding, Trial } from '../../contract/swarm.ts'
 import type { TrialRunner, Run } from './trial-runner.ts'
-import type { FixAdviceId } from './cures.ts'
+import type { FixAdviceId } from './fix-advice.ts'
 import type { Survey } from './survey.ts'
 
 /** Something that holds for any system. It chooses the few trials that could break it, and judges only those. */
@@ -27,7 +27,7 @@ export interface Aim {
 export interface RuleViolation {
   /** One plain sentence. */
   title: string
-  cure: FixAdviceId
+  fix: FixAdviceId
   /** The event that shows it. */
   event: LabEvent
   /** The trial's request that shows it, and an earlier write that was acknowledged. */

@@ -49,7 +49,7 @@ export function describeServerError(run: Run): RuleViolation {
   const isRepeat = before !== undefined && succeeded(before) && formatRequestLabel(before) === formatRequestLabel(sent)
   return {
     title: `${formatRequestLabel(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
-    cure: isRepeat ? 'exception' : 'error',
+    fix: isRepeat ? 'exception' : 'error',
     event: sent.outcome!,
     request,
     clue: { request, line: findPrintedException(run, request) === '' ? 'reply' : 'traceback' },
@@ -75,7 +75,7 @@ export const unhandled: Rule = {
     if (!sent || getResponseStatus(sent) !== 500) return null
     return {
       title: `${formatRequestLabel(sent)} got 500 Internal Server Error`,
-      cure: 'outage',
+      fix: 'outage',
       event: sent.outcome!,
       request,
       clue: { service: getFaultedLink(run.trial).from, request, line: 'traceback' },

@@ -43,7 +43,7 @@ export const twice: Rule = {
       title: isRetry
         ? `${formatRequestLabel(sent)} takes effect twice if a response from ${link.to} is lost, because ${service} repeats its call`
         : `${formatRequestLabel(sent)} takes effect twice if ${link.to} delivers its message to ${service} again`,
-      cure: isRetry ? 'unsafe-retry' : 'redelivery',
+      fix: isRetry ? 'unsafe-retry' : 'redelivery',
       clue: { service, request: write, line: isRetry ? 'call' : 'task' },
       ...proof,
     }

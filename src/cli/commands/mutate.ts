@@ -26,7 +26,7 @@ export interface MutateCommand {
 }
 
 const MAX_JOBS = 4
-const DEFAULT_MOST = 100
+const DEFAULT_LIMIT = 100
 /** All mutants of a lesson share a sandbox's caches, so replacing it early would cost more than it saves. */
 const SANDBOX_MEGABYTES = 2000
 
@@ -38,7 +38,7 @@ export async function mutateCommand(
   given: string,
   {
     check,
-    most = check ? Infinity : DEFAULT_MOST,
+    most = check ? Infinity : DEFAULT_LIMIT,
     only,
     errors = false,
     jobs = Math.min(MAX_JOBS, availableParallelism()),

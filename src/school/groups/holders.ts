@@ -14,10 +14,10 @@ export async function findHolders(db: Db, submission: string): Promise<Holders> 
     .select(['class_id', 'lesson', 'user_id', 'left_to', 'copy_of', 'is_legacy'])
     .where('id', '=', submission)
     .executeTakeFirstOrThrow()
-  const seats = db.selectFrom('group_members').where((is) => is.and({ class_id, lesson }))
-  const group = left_to ?? seats.select('group_name').where('user_id', '=', user_id)
+  const memberships = db.selectFrom('group_members').where((is) => is.and({ class_id, lesson }))
+  const group = left_to ?? memberships.select('group_name').where('user_id', '=', user_id)
   const members =
-    copy_of !== null || is_legacy ? [] : await seats.select('user_id').where('group_name', '=', group).execute()
+    copy_of !== null || is_legacy ? [] : await memberships.select('user_id').where('group_name', '=', group).execute()
   const users = new Set([user_id, ...members.map((one) => one.user_id)])
   return { classId: class_id, lesson, users: [...users].filter((id) => id !== null) }
 }

@@ -17,8 +17,8 @@ export async function leaveGroups(school: School, db: Db, class_id: string, user
   const isOwn = sql<boolean>`class_id = ${class_id} and user_id = ${user_id}`
   await lockAccount(db, user_id)
   await lockLearners(db, { classIds: [class_id] })
-  for (const seat of await db.selectFrom('group_members').selectAll().where(isOwn).execute())
-    await leaveGroup(school, db, seat)
+  for (const membership of await db.selectFrom('group_members').selectAll().where(isOwn).execute())
+    await leaveGroup(school, db, membership)
   // Correcting the groups of an old lesson must not reach somebody who has left.
   await sql`update submissions set is_legacy = false, copy_of = coalesce(copy_of, id),
     sender_id = case when copy_of is null then user_id else sender_id end where ${isOwn} and is_legacy`.execute(db)
@@ -29,8 +29,8 @@ export async function leaveGroups(school: School, db: Db, class_id: string, user
   return member?.group_name ?? null
 }
 
-async function leaveGroup(school: School, db: Db, seat: GroupTables['group_members']): Promise<void> {
-  const { class_id, lesson, user_id, group_name } = seat
+async function leaveGroup(school: School, db: Db, membership: GroupTables['group_members']): Promise<void> {
+  const { class_id, lesson, user_id, group_name } = membership
   const cell = { class_id, lesson, user_id }
   const held = await db
     .selectFrom('held_submissions')

@@ -14,13 +14,13 @@ export const listHeirs = (db: Db, classId: string) =>
 
 /** The members of each group in a lesson, by its name. */
 async function loadGroups(db: Db, class_id: string, lesson: string): Promise<Map<string, string[]>> {
-  const seats = await db
+  const memberships = await db
     .selectFrom('group_members')
     .select(['group_name', 'user_id'])
     .where((is) => is.and({ class_id, lesson }))
     .orderBy('user_id')
     .execute()
-  const groups = Map.groupBy(seats, ({ group_name }) => group_name)
+  const groups = Map.groupBy(memberships, ({ group_name }) => group_name)
   return new Map([...groups].map(([name, members]) => [name, members.map(({ user_id }) => user_id)]))
 }
 

@@ -9,7 +9,7 @@ import { MISMATCH_TEXTS } from './read-back.ts'
 
 /** How many learners a problem names. */
 const FEW = 5
-const HAS_TROUBLE = sql`problem <> '' or (state = 'sent' and mismatch is not null)`
+const HAS_PROBLEM = sql`problem <> '' or (state = 'sent' and mismatch is not null)`
 
 /** The scores of a class's present learners. A platform takes none for somebody who has left. */
 const selectClassScores = (db: Db, classId: string) =>
@@ -29,7 +29,7 @@ export async function linkedClass({ db, syllabus }: School, classId: string): Pr
   const all = await db.selectFrom('lti_columns').selectAll().where('class_id', '=', classId).orderBy('id').execute()
   const groups = await selectClassScores(db, classId)
     .select(({ fn }) => ['id', 'state', 'problem', 'mismatch', fn.countAll().as('count')])
-    .select(sql<string[] | null>`json_agg(members.user_id) filter (where ${HAS_TROUBLE})`.as('users'))
+    .select(sql<string[] | null>`json_agg(members.user_id) filter (where ${HAS_PROBLEM})`.as('users'))
     .groupBy(['id', 'state', 'problem', 'mismatch'])
     .orderBy('problem')
     .orderBy('mismatch')

@@ -25,12 +25,12 @@ export const SIMILAR_ROUTE = route({
       own!.best === null ? [] : [[own!.best, learner] as const],
     )
     const authors = new Map([...Map.groupBy(counting, ([best]) => originalOf(best)).values()].map(([first]) => first!))
-    const seats = db
+    const memberships = db
       .selectFrom('group_members')
       .select(['user_id', 'group_name'])
       .where('class_id', '=', call.inClass.id)
     const groups = new Map(
-      (await seats.where('lesson', '=', graded.lesson.id).execute()).map((one) => [one.user_id, one.group_name]),
+      (await memberships.where('lesson', '=', graded.lesson.id).execute()).map((one) => [one.user_id, one.group_name]),
     )
     const groupOf = (submission: string): string => groups.get(authors.get(submission)!.id) ?? submission
     const [ids, handedIn] = [[...authors.keys()], [] as { learner: string; program: string }[]]

@@ -77,7 +77,7 @@ describe('drawing', () => {
     const source = OWN.replace('cost(quantity)', call) + wait
     const definition = { name: 'quote', kind: 'function', lines: [20, 24] as [number, number] }
     const mistake = { id, file: FILE, source, line: 24, blocks: [], isDeclaration: false, definition }
-    expect((await survey.sight(mistake)) !== null).toBe(isOffered)
+    expect((await survey.reproduce(mistake)) !== null).toBe(isOffered)
   })
 
   it('[DF3] proves each bug within the limits, by an answer that a candidate could give', async () => {

@@ -35,14 +35,14 @@ const ONLY_TASKS = {
   ),
 }
 
-async function runOf(twins: Twins, isCured: boolean) {
-  const files = { ...(twins === WITH_WORKERS && textsIn(KIT)), ...twins.files(isCured) }
+async function runOf(twins: Twins, isFixed: boolean) {
+  const files = { ...(twins === WITH_WORKERS && textsIn(KIT)), ...twins.files(isFixed) }
   const lab = readLab(files).lab!
   return runRequest(files, twins === WITH_WORKERS ? await withPackages(KIT, files, lab, 'project') : lab, 1)
 }
 
 /** Runs all aims, and in the quickest lab a few random trials. */
-async function search(twins: Twins, isCured: boolean): Promise<Finding[]> {
+async function search(twins: Twins, isFixed: boolean): Promise<Finding[]> {
   const requests = twins.requests.map((text) => parseRequest(text, text).request)
   const scenario = {
     ...DEFAULT_SCENARIO,
@@ -60,14 +60,14 @@ async function search(twins: Twins, isCured: boolean): Promise<Finding[]> {
   }
   const aims = twins === WITH_WORKERS ? ONLY_TASKS : { runs: 1000, known: [] }
   const task = { kind: 'search' as const, scenario, sent: [], checks: {}, firstSeed: 1, ms: 1e9, ...aims }
-  await runtime.swarm!({ run: await runOf(twins, isCured), task }, { news, signal: stop.signal })
+  await runtime.swarm!({ run: await runOf(twins, isFixed), task }, { news, signal: stop.signal })
   return found
 }
 
-async function outcomesOf(found: Finding[], twins: Twins, isCured: boolean) {
+async function outcomesOf(found: Finding[], twins: Twins, isFixed: boolean) {
   const checks = Object.fromEntries(found.map(({ check }) => [`checks/test_${check!.name}.py`, check!.text]))
   const verdict = await runtime.check(
-    { run: await runOf(twins, isCured), checks, seeds: [1] },
+    { run: await runOf(twins, isFixed), checks, seeds: [1] },
     { result() {}, log() {} },
   )
   expect(verdict.error).toBe('')
@@ -138,20 +138,20 @@ describe.each(CASES)('[E30] %s', (_name, twins, expected) => {
     )
   })
 
-  it('the cured twin is not accused', async () => {
+  it('the fixed twin is not accused', async () => {
     expect((await search(twins, true)).map(({ title }) => title)).toEqual([])
   })
 
-  it('[E41] each saved check fails on the bug, and passes on the cure', async () => {
+  it('[E41] each saved check fails on the bug, and passes on the fix', async () => {
     expect(await outcomesOf(found, twins, false)).toMatchObject(found.map(() => ({ outcome: 'failed' })))
-    const cured = await outcomesOf(found, twins, true)
-    expect(cured.filter(({ outcome }) => outcome !== 'passed')).toEqual([])
-    expect(cured).toHaveLength(Object.keys(expected).length)
+    const fixed = await outcomesOf(found, twins, true)
+    expect(fixed.filter(({ outcome }) => outcome !== 'passed')).toEqual([])
+    expect(fixed).toHaveLength(Object.keys(expected).length)
   })
 })
 
 it('[PG20] a finding is not fixed by an edit that breaks its request', async () => {
-  const [buggy, cured] = [await runOf(OVER_HTTP, false), await runOf(OVER_HTTP, true)]
+  const [buggy, fixed] = [await runOf(OVER_HTTP, false), await runOf(OVER_HTTP, true)]
   const finding = (await search(OVER_HTTP, false)).find(({ rule }) => rule === 'no-timeout')!
   const scenario = { ...DEFAULT_SCENARIO, general: true }
   const retry = async (files: Files) => {
@@ -166,5 +166,5 @@ it('[PG20] a finding is not fixed by an edit that breaks its request', async () 
     kind: 'failed-again',
     finding: { rule: 'exception', exception: expect.stringContaining('timout') },
   })
-  expect(await retry(cured.files)).toMatchObject({ kind: 'passed' })
+  expect(await retry(fixed.files)).toMatchObject({ kind: 'passed' })
 })

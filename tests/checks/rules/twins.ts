@@ -1,6 +1,6 @@
-/** Projects with planted bugs. Each has a twin in which all of them are cured. */
+/** Projects with planted bugs. Each has a twin in which all of them are fixed. */
 export interface Twins {
-  files(isCured: boolean): Record<string, string>
+  files(isFixed: boolean): Record<string, string>
   /** As in swarm.yaml. */
   requests: string[]
 }
@@ -11,14 +11,14 @@ const web = (name: string, more = ''): string => `  ${name}:
     expose: [8000]
 ${more}`
 
-/** Lines that end in `# bug` are only in the project, and those that end in `# cure` only in its twin. */
+/** Lines that end in `# bug` are only in the project, and those that end in `# fix` only in its twin. */
 const twins = (requests: string[], files: Record<string, string>): Twins => ({
   requests,
-  files: (isCured) =>
+  files: (isFixed) =>
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
         name,
-        text.replaceAll(isCured ? /^.*# bug\n/gm : /^.*# cure\n/gm, '').replaceAll(/ +# (bug|cure)$/gm, ''),
+        text.replaceAll(isFixed ? /^.*# bug\n/gm : /^.*# fix\n/gm, '').replaceAll(/ +# (bug|fix)$/gm, ''),
       ]),
     ),
 })
@@ -41,7 +41,7 @@ visits = {"count": 0}
 @app.post("/orders", status_code=201)
 def order(body: dict):
     headers = {}  # bug
-    headers = {"Idempotency-Key": str(uuid.uuid4())}  # cure
+    headers = {"Idempotency-Key": str(uuid.uuid4())}  # fix
     for _ in range(2):
         try:
             response = requests.post("http://ledger:8000/entries", json=body, headers=headers, timeout=2)
@@ -50,17 +50,17 @@ def order(body: dict):
         except requests.RequestException:
             pass
     return body  # bug
-    raise HTTPException(503)  # cure
+    raise HTTPException(503)  # fix
 
 
 @app.get("/orders")
 async def orders():  # bug
-def orders():  # cure
+def orders():  # fix
     response = requests.get("http://ledger:8000/entries")  # bug
-    response = requests.get("http://ledger:8000/entries", timeout=120)  # cure
+    response = requests.get("http://ledger:8000/entries", timeout=120)  # fix
     if not response.ok:
         raise HTTPException(404, "no orders")  # bug
-        raise HTTPException(502)  # cure
+        raise HTTPException(502)  # fix
     return response.json()
 
 
@@ -71,7 +71,7 @@ def plus_one(number):
 @app.post("/visits")
 def visit():
     if True:  # bug
-    with lock:  # cure
+    with lock:  # fix
         count = visits["count"] = plus_one(visits["count"])
     return {"count": count}
 `,
@@ -81,7 +81,7 @@ from fastapi import FastAPI, Header
 
 app = FastAPI()
 db = sqlite3.connect(":memory:", autocommit=True)  # bug
-db = sqlite3.connect("/data/ledger.db", autocommit=True)  # cure
+db = sqlite3.connect("/data/ledger.db", autocommit=True)  # fix
 db.execute("CREATE TABLE IF NOT EXISTS entries (key UNIQUE, item)")
 
 
@@ -104,7 +104,7 @@ const POSTGRES = `  db:
 `
 const AFTER_DB = '    depends_on: {db: {condition: service_healthy}}\n'
 const ENGINE = `engine = create_engine("postgresql+psycopg://postgres:secret@db/postgres")  # bug
-engine = create_engine("postgresql+psycopg://postgres:secret@db/postgres", pool_pre_ping=True)  # cure`
+engine = create_engine("postgresql+psycopg://postgres:secret@db/postgres", pool_pre_ping=True)  # fix`
 
 export const WITH_POSTGRES = twins(
   [
@@ -126,9 +126,9 @@ with engine.begin() as db:
     db.execute(text("CREATE TABLE likes (name text UNIQUE)"))
 
 
-@app.exception_handler(exc.IntegrityError)  # cure
-def conflict(request, error):  # cure
-    raise HTTPException(409)  # cure
+@app.exception_handler(exc.IntegrityError)  # fix
+def conflict(request, error):  # fix
+    raise HTTPException(409)  # fix
 
 
 @app.post("/users", status_code=201)
@@ -162,7 +162,7 @@ def tags():
 
 @app.get("/users")
 async def users():  # bug
-def users():  # cure
+def users():  # fix
     with engine.connect() as db:
         return list(db.scalars(text("SELECT name FROM users")))
 `,
@@ -176,7 +176,7 @@ export const WITH_RABBITMQ = twins(['POST http://api:8000/orders {"item": "teapo
 ${POSTGRES}${web('api')}  billing:
     build: ./billing
     command: python main.py
-${AFTER_DB}    restart: always  # cure
+${AFTER_DB}    restart: always  # fix
   mailer:
     build: ./mailer
     command: python main.py
@@ -199,7 +199,7 @@ async def order():
                 await exchange.publish(aio_pika.Message(uuid.uuid4().hex.encode()), queue)
     except OSError:
         pass  # bug
-        raise HTTPException(503)  # cure
+        raise HTTPException(503)  # fix
 `,
   'billing/main.py': `import asyncio
 
@@ -213,7 +213,7 @@ def execute(*statement):
 
 
 async def bill(message):
-    execute("INSERT INTO bills VALUES (%s) ON CONFLICT DO NOTHING", [message.body.decode()])  # cure
+    execute("INSERT INTO bills VALUES (%s) ON CONFLICT DO NOTHING", [message.body.decode()])  # fix
     execute("INSERT INTO bills VALUES (%s)", [message.body.decode()])  # bug
     await message.ack()
 
@@ -228,7 +228,7 @@ async def main():
 
 
 execute("CREATE TABLE IF NOT EXISTS bills (id text)")  # bug
-execute("CREATE TABLE IF NOT EXISTS bills (id text UNIQUE)")  # cure
+execute("CREATE TABLE IF NOT EXISTS bills (id text UNIQUE)")  # fix
 asyncio.run(main())
 `,
   'mailer/main.py': `import asyncio
@@ -240,12 +240,12 @@ async def mail(message):
     await message.ack()  # bug
     await asyncio.sleep(1)
     print("mail sent", flush=True)
-    await message.ack()  # cure
+    await message.ack()  # fix
 
 
 async def main():
     connection = await aio_pika.connect("amqp://rabbitmq")  # bug
-    connection = await aio_pika.connect_robust("amqp://rabbitmq")  # cure
+    connection = await aio_pika.connect_robust("amqp://rabbitmq")  # fix
     queue = await (await connection.channel()).declare_queue("mails", durable=True)
     await queue.consume(mail)
     await asyncio.Future()
@@ -275,7 +275,7 @@ export const WITH_WORKERS = twins(['POST http://api:8000/reports {}', 'POST http
 from celery import Celery
 
 app = Celery(broker="redis://redis/1", backend="redis://redis/2")
-app.conf.update(task_acks_late=True, task_reject_on_worker_lost=True)  # cure
+app.conf.update(task_acks_late=True, task_reject_on_worker_lost=True)  # fix
 
 
 @app.task
@@ -302,7 +302,7 @@ def report():
 @app.post("/thumbnails", status_code=202)
 def thumbnail():
     return {"job": Queue(connection=Redis("redis")).enqueue(tasks.thumbnail).id}  # bug
-    return {"job": Queue(connection=Redis("redis")).enqueue(tasks.thumbnail, retry=Retry(max=2)).id}  # cure
+    return {"job": Queue(connection=Redis("redis")).enqueue(tasks.thumbnail, retry=Retry(max=2)).id}  # fix
 `,
 })
 
@@ -333,7 +333,7 @@ def transaction():
 
 @app.post("/plants", status_code=201)
 def add(plant: dict, db=Depends(transaction)):  # bug
-def add(plant: dict, db=Depends(transaction, scope="function")):  # cure
+def add(plant: dict, db=Depends(transaction, scope="function")):  # fix
     db.execute("INSERT INTO plants VALUES (%(name)s)", plant)
 
 
@@ -356,7 +356,7 @@ import aio_pika
 async def print_label(message):
     async with message.process():
         print(json.loads(message.body)["title"], flush=True)  # bug
-        print(json.loads(message.body)["name"], flush=True)  # cure
+        print(json.loads(message.body)["name"], flush=True)  # fix
 
 
 async def main():
@@ -383,7 +383,7 @@ count = grpc.insecure_channel("stock:50051").unary_unary("/Stock/Count")
 @app.get("/stock")
 def stock():
     return count(b"tea", wait_for_ready=True).decode()  # bug
-    return count(b"tea", wait_for_ready=True, timeout=2).decode()  # cure
+    return count(b"tea", wait_for_ready=True, timeout=2).decode()  # fix
 `,
   'stock/main.py': `from concurrent.futures import ThreadPoolExecutor
 
@@ -420,7 +420,7 @@ async def add(body: dict):
         db.execute("INSERT INTO notes VALUES (?)", [body["text"]])
     except sqlite3.Error:
         pass  # bug
-        raise HTTPException(503)  # cure
+        raise HTTPException(503)  # fix
 
 
 @app.get("/notes")

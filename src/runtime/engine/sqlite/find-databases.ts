@@ -8,8 +8,8 @@ const USUAL_NAME = /\.(db|sqlite)3?$/i
 const ENDINGS = ['', '-journal', '-wal']
 
 /** The most files that one inspection reads, and the most bytes of all of them. */
-const MOST = { files: 20, megabytes: 32 }
-export const MOST_BYTES = MOST.megabytes * 1024 * 1024
+const MAX = { files: 20, megabytes: 32 }
+export const MAX_BYTES = MAX.megabytes * 1024 * 1024
 
 export interface SqliteFile {
   path: string
@@ -30,14 +30,14 @@ export function findDatabases(files: FileViews): FoundDatabases {
     .filter(([path, bytes]) => USUAL_NAME.test(path) || sameBytes(bytes.subarray(0, HEADER.length), HEADER))
     .map(([path]) => path)
     .sort()
-  const omitted = paths.length > MOST.files ? `Only the first ${MOST.files} of ${paths.length} files are listed.` : ''
+  const omitted = paths.length > MAX.files ? `Only the first ${MAX.files} of ${paths.length} files are listed.` : ''
   const found: FoundDatabases = { readable: [], refused: [], omitted }
-  let room = MOST_BYTES
-  for (const path of paths.slice(0, MOST.files)) {
+  let room = MAX_BYTES
+  for (const path of paths.slice(0, MAX.files)) {
     const endings = ENDINGS.filter((ending) => files.has(path + ending))
     const file: SqliteFile = { path, parts: endings.map((ending) => [ending, files.get(path + ending)!]) }
     if (sizeOf(file) > room) {
-      const error = `it is too large, because the panel reads at most ${MOST.megabytes} MB of a service's files`
+      const error = `it is too large, because the panel reads at most ${MAX.megabytes} MB of a service's files`
       found.refused.push({ name: path, tables: [], error })
     } else {
       room -= sizeOf(file)

@@ -1,7 +1,7 @@
 import type { FileViews, ProcessFactory } from '../../../contract/process.ts'
 import { isSameTable, type DatabaseContents, type TableChoice } from '../../../contract/table-inspection.ts'
 import { sameBytes } from '../../../lib/bytes.ts'
-import { findDatabases, MOST_BYTES, sizeOf, type SqliteFile } from './find-databases.ts'
+import { findDatabases, MAX_BYTES, sizeOf, type SqliteFile } from './find-databases.ts'
 import { readDatabases } from './reader.ts'
 
 interface Reading {
@@ -56,7 +56,7 @@ export class SqliteInspector {
     this.#readings.set(process, reading)
     const keptBytes = () =>
       [...this.#readings.values()].flatMap(({ files }) => files).reduce((sum, file) => sum + sizeOf(file), 0)
-    for (const oldest of this.#readings.keys()) if (keptBytes() > 2 * MOST_BYTES) this.#readings.delete(oldest)
+    for (const oldest of this.#readings.keys()) if (keptBytes() > 2 * MAX_BYTES) this.#readings.delete(oldest)
   }
 }
 

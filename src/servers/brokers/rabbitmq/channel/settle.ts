@@ -16,7 +16,7 @@ export function settleDelivery(
 ): void {
   const unacked = collect(channel, tag, multiple)
   for (const delivery of unacked) channel.unacked.delete(delivery.tag)
-  if (channel.tx === null) settleAllSittings(broker, channel, unacked, outcome)
+  if (channel.tx === null) settleDeliveries(broker, channel, unacked, outcome)
   else channel.tx.settled.push({ outcome, unacked })
 }
 
@@ -29,7 +29,7 @@ function collect({ unacked }: Channel, tag: number, multiple: boolean): Unacked[
 
 const WORD = { ack: 'ack', requeue: 'nack', discard: 'reject' } as const
 
-export function settleAllSittings(broker: Broker, channel: Channel, unacked: Unacked[], outcome: Outcome): void {
+export function settleDeliveries(broker: Broker, channel: Channel, unacked: Unacked[], outcome: Outcome): void {
   for (const [queue, stored] of byQueue(unacked)) {
     for (const message of stored) emitSettled(broker, queue, message, channel, WORD[outcome])
     settleIn(broker, queue, stored, outcome)

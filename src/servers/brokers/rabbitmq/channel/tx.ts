@@ -3,7 +3,7 @@ import type { Broker, Channel, Tx } from '../state.ts'
 import { AmqpError, refuse } from '../wire/errors.ts'
 import { failChannel } from './close.ts'
 import { deliver } from './publish.ts'
-import { settleAllSittings } from './settle.ts'
+import { settleDeliveries } from './settle.ts'
 
 const newTx = (): Tx => ({ publishes: [], settled: [], committing: false, failed: false })
 
@@ -20,7 +20,7 @@ export function commitTx(broker: Broker, channel: Channel): void {
   const tx = openTx(channel)
   tx.committing = true
   for (const publish of tx.publishes) deliver(broker, channel, publish)
-  for (const { outcome, unacked } of tx.settled) settleAllSittings(broker, channel, unacked, outcome)
+  for (const { outcome, unacked } of tx.settled) settleDeliveries(broker, channel, unacked, outcome)
   tx.publishes = []
   tx.settled = []
   if (!broker.state.speaking.includes(channel)) broker.state.speaking.push(channel)
