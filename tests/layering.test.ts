@@ -109,6 +109,11 @@ const MAY_IMPORT: Record<string, string[]> = {
   cli: [...CORE, 'node', 'grading', 'publish', 'school'],
 }
 
+/** The page's areas. Each may import only those before it, types included. */
+const AREAS = `design shared course lab editor workbench panels lesson playground practice sittings certificates device
+  school home authoring shell`.split(/\s+/)
+
+const WITHOUT_REACT = /^(node:|react|wouter|lucide|zustand(?!\/vanilla)|@tanstack\/react|pyodide|vite)/
 const WITHOUT_PLATFORM = /^(node:|react|pyodide|zustand|vite|idb)/
 
 /** Packages that a folder must not import, because the core runs both in a worker and in Node. */
@@ -130,7 +135,8 @@ const NOT_IN: Record<string, RegExp> = {
   ),
   process: /^(react|zustand|vite|idb)/,
   'lab/packages': /^(node:|react|pyodide|zustand|vite)/,
-  'page/stores': /^(node:|react-dom|pyodide|vite)/,
+  'page/stores': WITHOUT_REACT,
+  'page/authoring/stores': WITHOUT_REACT,
   'page/screens': /^(node:|pyodide)/,
 }
 
@@ -187,6 +193,12 @@ const partOf = (file: string, table: object): string | undefined =>
     .filter((name) => withRole(file).startsWith(`${name}/`))
     .sort((a, b) => b.length - a.length)[0]
 
+const rankOf = (file: string): number => AREAS.indexOf(/^page\/([^/]+)\//.exec(file)?.[1] ?? '')
+
+/** Returns the feature's folder, such as page/practice/defence, if the file is in one. */
+const featureOf = (file: string): string | undefined =>
+  /^page\/[^/]+\/(?!stores\/|adapters\/)[^/]+(?=\/)/.exec(file)?.[0]
+
 export function violation({ file, line, specifier }: Import): string | null {
   const where = `src/${file}:${line} imports ${specifier}`
   if (!specifier.startsWith('.'))
@@ -196,6 +208,8 @@ export function violation({ file, line, specifier }: Import): string | null {
   const target = path.posix.join(path.posix.dirname(file), specifier)
   if (target.startsWith('..'))
     return target.endsWith('?raw') ? null : `${where}: src may import no code from outside it`
+  if (own.startsWith('page/') && rankOf(target) > rankOf(file))
+    return `${where}: an area may import only those before it in ${AREAS.join(', ')}`
   const allowed = MAY_IMPORT[own]!
   const part = partOf(target, MAY_IMPORT) ?? target
   // A group's name stands for all its parts, unless the group has files of its own.
@@ -204,18 +218,21 @@ export function violation({ file, line, specifier }: Import): string | null {
   return `${where}: ${own} may import only ${names.join(', ')}`
 }
 
-/** Returns a cycle of imports in src/, or null. */
-function circle(imports: readonly Import[]): string[] | null {
-  const inside = imports.filter(({ specifier }) => specifier.startsWith('.'))
-  return findCircle(
-    new Map(
-      [...Map.groupBy(inside, ({ file }) => file)].map(([file, its]) => [
-        file,
-        its.map(({ specifier }) => path.posix.join(path.posix.dirname(file), specifier)),
-      ]),
-    ),
-  )
+/** Returns a cycle of imports in src/, or null. It is one of files, or of the groups that `groupOf` puts them in. */
+function circle(imports: readonly Import[], groupOf = (file: string): string | undefined => file): string[] | null {
+  const edges = new Map<string, string[]>()
+  for (const { file, specifier } of imports.filter((one) => one.specifier.startsWith('.'))) {
+    const [from, to] = [groupOf(file), groupOf(path.posix.join(path.posix.dirname(file), specifier))]
+    if (from && to && from !== to) edges.set(from, [...(edges.get(from) ?? []), to])
+  }
+  return findCircle(edges)
 }
+
+const foldersIn = (folder: string): string[] =>
+  fs
+    .readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
 
 const sourceFiles = fs
   .readdirSync(SRC, { recursive: true, encoding: 'utf8' })
@@ -235,12 +252,22 @@ describe('layering', () => {
     expect(circle(files.flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8'))))).toBeNull()
   })
 
+  it('the page has only the listed areas, and tests mirror them', () => {
+    expect(foldersIn(path.join(SRC, 'page')).sort()).toEqual(AREAS.toSorted())
+    expect(foldersIn(path.join(import.meta.dirname, 'page')).filter((name) => !AREAS.includes(name))).toEqual([
+      'simulation',
+    ])
+  })
+
+  it("the page's features import each other in no circle", () => {
+    const imports = sourceFiles
+      .filter(featureOf)
+      .flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8')))
+    expect(imports.length).toBeGreaterThan(50)
+    expect(circle(imports, featureOf)).toBeNull()
+  })
+
   it('src has at most 19 folders, and tests mirror them', () => {
-    const foldersIn = (folder: string): string[] =>
-      fs
-        .readdirSync(folder, { withFileTypes: true })
-        .filter((entry) => entry.isDirectory())
-        .map(({ name }) => name)
     const folders = foldersIn(SRC)
     expect(folders.length).toBeLessThanOrEqual(19)
     expect(foldersIn(import.meta.dirname).filter((name) => ![...folders, ...OTHER_TESTS].includes(name))).toEqual([])
@@ -255,6 +282,9 @@ describe('layering', () => {
     ].map(([file, specifier]): Import => ({ file: file!, line: 1, specifier: specifier! }))
     expect(circle(imports)).toEqual(['a/x.ts', 'b/y.ts', 'b/z.ts', 'a/x.ts'])
     expect(circle(imports.slice(1))).toBeNull()
+    const back = { file: 'a/w.ts', line: 1, specifier: '../b/y.ts' }
+    expect(circle([back, ...imports.slice(1)])).toBeNull()
+    expect(circle([back, ...imports.slice(1)], path.posix.dirname)).toEqual(['a', 'b', 'a'])
   })
 
   it.each([
@@ -269,6 +299,10 @@ describe('layering', () => {
     ['page/lab/stores/ui.ts', '../adapters/locator.ts'],
     ['page/lab/stores/ui.ts', '../hooks.tsx'],
     ['page/shell/App.tsx', '../authoring/Pages.tsx'],
+    ['page/lab/stores/ui.ts', 'react'],
+    ['page/authoring/stores/proof.ts', 'zustand/react'],
+    ['page/lab/stores/ui.ts', '../../sittings/stores/state.ts'],
+    ['page/workbench/Opened.tsx', '../shell/lab-page/LessonPage.tsx'],
     ['cli/main.ts', '../page/lab/stores/ui.ts'],
     ['cli/main.ts', '../../tools/build.ts'],
     ['school/server.ts', '../cli/output/print.ts'],

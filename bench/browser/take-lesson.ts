@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DIST } from '../../src/node/system/paths.ts'
-import type { AppStores } from '../../src/page/shell/stores/stores.ts'
+import type { PageStores } from '../../src/page/shell/stores/stores.ts'
 import type { LessonStores } from '../../src/page/lab/stores/lesson-stores.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { BareTab } from './bare-tab.ts'
@@ -37,7 +37,7 @@ export interface Helpers {
   until<T>(found: () => T): Promise<NonNullable<T>>
   button(name: RegExp): HTMLButtonElement | undefined
   stores(): LessonStores | undefined
-  app(): AppStores | undefined
+  app(): PageStores | undefined
 }
 declare const bench: Helpers
 
@@ -118,7 +118,7 @@ function install(): void {
         (one) => name.test(one.textContent.trim()) && !one.disabled && one.checkVisibility(),
       ),
     stores: () => findStores('run') as LessonStores | undefined,
-    app: () => findStores('progress') as AppStores | undefined,
+    app: () => findStores('progress') as PageStores | undefined,
   }
   performance.setResourceTimingBufferSize(10_000)
   Object.assign(globalThis, { bench: helpers })

@@ -10,7 +10,8 @@ import type {
   TabMessage,
   UnwrittenEdits,
 } from '../../src/page/shared/stores/storage/types.ts'
-import type { LessonProgress, StorePorts, Timers } from '../../src/page/shared/stores/ports.ts'
+import type { LessonProgress, Timers } from '../../src/page/shared/stores/ports.ts'
+import type { StorePorts } from '../../src/page/shell/stores/stores.ts'
 import { createPatientStorage } from '../../src/page/shared/stores/storage/patient-storage.ts'
 import type { Version, VersionStorage } from '../../src/page/workbench/versions/stores/types.ts'
 import * as runLinks from '../../src/page/workbench/share/adapters/run-links.ts'
@@ -127,7 +128,7 @@ export function fakeBrowser(): FakeBrowser {
               browser.settings.value = value
             },
           },
-          sittings: {
+          activity: {
             read: patient.read,
             write: (name, value, waits) => (waits ? patient : local).write(name, value),
           },

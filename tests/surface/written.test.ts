@@ -16,7 +16,7 @@ import {
   createPassJournal,
   localFolderJournal,
   localSettings,
-  createSittingStorage,
+  createActivityStorage,
 } from '../../src/page/shared/stores/storage/local.ts'
 import type { LessonProgress } from '../../src/page/shared/stores/ports.ts'
 import { NOTHING } from '../../src/page/shared/stores/progress/progress.ts'
@@ -71,7 +71,7 @@ it('local storage keeps its keys', async () => {
   for (const owner of ['', 'OWNER']) {
     createLocalJournal(owner).write('LESSON', [])
     createPassJournal(owner).write('LESSON', { ...NOTHING, lessonId: 'LESSON' })
-    createSittingStorage(owner).write('SITTING', {})
+    createActivityStorage(owner).write('SITTING', {})
     createAnswerStorage(owner).write('LESSON', [])
     createVariantStorage(owner).write('LESSON', 0)
     openBackupStorage(owner).log.write({})

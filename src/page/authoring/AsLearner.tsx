@@ -1,11 +1,9 @@
-import { createContext, useCallback, useContext, useMemo, type ReactNode } from 'react'
+import { useCallback, useMemo, type ReactNode } from 'react'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import { asShared } from '../../authoring/sharing/for-learners.ts'
 import { readUntrusted } from '../../course/lesson/untrusted/read-folder.ts'
 import { AppStoresProvider } from '../shared/hooks.tsx'
 import { SchoolSlotsContext } from '../shared/school-slots.ts'
-import { LessonHeader } from '../shell/lab-page/LessonHeader.tsx'
-import LessonPage from '../shell/lab-page/LessonPage.tsx'
 import { Opened } from '../workbench/Opened.tsx'
 import { createIsolatedStores, openAsLearner } from './stores/open-as-learner.ts'
 import { useAuthoring } from './context.ts'
@@ -22,23 +20,7 @@ interface AsLearnerProps {
   failed(error: Error): ReactNode
 }
 
-const Banner = createContext<ReactNode>(null)
 const NO_SLOTS = {}
-
-function Page() {
-  const banner = useContext(Banner)
-  return (
-    <LessonPage
-      header={
-        <>
-          <LessonHeader />
-          {banner}
-        </>
-      }
-    />
-  )
-}
-const page = async () => ({ default: Page })
 
 /** Shows a lesson from outside the course in the learners' own page, under a banner that stays. */
 export function AsLearner({ folder, draftId, about, actions, failed }: AsLearnerProps) {
@@ -65,9 +47,9 @@ export function AsLearner({ folder, draftId, about, actions, failed }: AsLearner
   return (
     <AppStoresProvider stores={app}>
       <SchoolSlotsContext value={NO_SLOTS}>
-        <Banner value={banner}>
-          <Opened title="Lesson" open={open} page={page} failed={failed} />
-        </Banner>
+        <Opened title="Lesson" open={open} failed={failed}>
+          {(Page) => <Page banner={banner} />}
+        </Opened>
       </SchoolSlotsContext>
     </AppStoresProvider>
   )

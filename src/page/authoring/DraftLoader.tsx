@@ -9,8 +9,6 @@ import { downloadDraft } from './download.ts'
 import { EditorPage } from './EditorPage.tsx'
 import { NotOpened } from './NotOpened.tsx'
 
-const page = async () => ({ default: EditorPage })
-
 /** Opens a draft in the editor. */
 export default function DraftLoader({ id }: { id: string }) {
   const authoring = useAuthoring()
@@ -27,7 +25,6 @@ export default function DraftLoader({ id }: { id: string }) {
     <Opened
       title="Draft"
       open={open}
-      page={page}
       failed={(error, again) => (
         <NotOpened
           title="The draft could not be opened"
@@ -35,6 +32,8 @@ export default function DraftLoader({ id }: { id: string }) {
           action={<Button onPress={again}>Try again</Button>}
         />
       )}
-    />
+    >
+      {(Page) => <EditorPage Page={Page} />}
+    </Opened>
   )
 }

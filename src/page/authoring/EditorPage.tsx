@@ -1,27 +1,25 @@
 import { useEffect } from 'react'
 import { toast } from '../design/index.ts'
-import { Notices } from '../shell/lab-page/notices/Notices.tsx'
-import { PARTS } from '../shell/lab-page/parts.ts'
-import LessonPage from '../shell/lab-page/LessonPage.tsx'
 import type { WorkbenchParts } from '../workbench/parts.ts'
 import { useAuthoring, useDraft, useDraftState } from './context.ts'
 import { DraftPane } from './DraftPane.tsx'
 import { EditorHeader } from './EditorHeader.tsx'
 import { FocusBar } from './FocusBar.tsx'
+import type { LabPage } from '../workbench/Opened.tsx'
 
-const parts: WorkbenchParts = {
-  ...PARTS,
+const changeParts = (usual: WorkbenchParts): WorkbenchParts => ({
+  ...usual,
   Text: DraftPane,
   Notices: () => (
     <>
       <FocusBar />
-      <Notices />
+      <usual.Notices />
     </>
   ),
-}
+})
 
 /** The learners' workbench, with the preview and the table of `faultline check` in place of the lesson's text. */
-export function EditorPage() {
+export function EditorPage({ Page }: { Page: LabPage }) {
   const draft = useDraft()
   const { cards } = useAuthoring().app
   // The panels offer the saved requests and faults, so they are drawn again when the frontmatter changes.
@@ -34,5 +32,5 @@ export function EditorPage() {
     )
     return () => void helping.then((stop) => stop())
   }, [draft, cards])
-  return <LessonPage header={<EditorHeader />} parts={parts} />
+  return <Page header={<EditorHeader />} changeParts={changeParts} />
 }

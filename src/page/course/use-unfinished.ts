@@ -1,12 +1,12 @@
 import { useEffect } from 'react'
 import { useStore } from 'zustand/react'
 import { useAppStores } from '../shared/hooks.tsx'
-import type { IsAsked } from '../practice/daily/stores/daily-review.ts'
-import { unfinishedOf, type UnfinishedState } from './stores/unfinished/unfinished.ts'
+import type { IsAsked } from './stores/history.ts'
+import { unfinishedOf, type UnfinishedState, type UnfinishedApp } from './stores/unfinished.ts'
 
 /** It is up to date only in a page that calls `useWatchUnfinished`. */
 export const useUnfinished = <T>(select: (state: UnfinishedState) => T): T =>
-  useStore(unfinishedOf(useAppStores()), select)
+  useStore(unfinishedOf(useAppStores<UnfinishedApp>()), select)
 
 /** Whether this lesson has edits and no pass, or a sitting without a result. */
 export const isUnfinished = ({ lessons, sittings }: UnfinishedState, id: string): boolean =>
@@ -14,7 +14,7 @@ export const isUnfinished = ({ lessons, sittings }: UnfinishedState, id: string)
 
 /** [U114] Follows the clock, the learner's results and what they do in other tabs. `isAsked` must not change. */
 export function useWatchUnfinished(isAsked?: IsAsked): void {
-  const unfinished = unfinishedOf(useAppStores())
+  const unfinished = unfinishedOf(useAppStores<UnfinishedApp>())
   useEffect(() => {
     const refresh = () => void unfinished.getState().refresh(isAsked)
     const stop = unfinished.getState().watch(isAsked)

@@ -14,6 +14,7 @@ import { useDiagnostics } from './python/diagnostics-store.ts'
 import { usePython } from './python/use-python.ts'
 import { lazyOptional } from '../design/lazy.tsx'
 import { useIsPhone } from '../shared/use-media-query.ts'
+import type { EditorApp } from './stores/ports.ts'
 import styles from './CodeEditor.module.css'
 
 const Markers = lazyOptional(() => import('./Markers.tsx'), 'The marks for problems')
@@ -24,7 +25,7 @@ const revealed = new WeakSet<object>()
 /** The editor. Until Monaco has loaded, shows the file as plain text, in the same place and font. */
 export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | null): void }) {
   const stores = useLessonStores()
-  const { composeCompletions, settings } = useAppStores()
+  const { composeCompletions, settings } = useAppStores<EditorApp>()
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
   const reveal = useUi((ui) => ui.reveal)

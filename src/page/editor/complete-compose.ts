@@ -1,4 +1,4 @@
-import type { ComposeWords } from '../shared/stores/ports.ts'
+import type { ComposeWords } from './stores/ports.ts'
 import { composeSuggestions } from './compose-suggestions.ts'
 import { EDITOR_OPTIONS, monaco } from './monaco.ts'
 

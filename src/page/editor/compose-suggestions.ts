@@ -1,4 +1,4 @@
-import type { ComposeWords } from '../shared/stores/ports.ts'
+import type { ComposeWords } from './stores/ports.ts'
 
 const KEY = /^(?<indent>\s*)(?<item>-\s+)?(?<key>[^\s:#'"]+):(\s|$)/
 

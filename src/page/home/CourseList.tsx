@@ -14,6 +14,7 @@ import { AfterFrames } from './AfterFrames.tsx'
 import { useSchoolSlots } from '../shared/school-slots.ts'
 import { NOTICES_FILE } from '../../lib/manual.ts'
 import { LazyOfflineMark } from '../device/offline/LazyOfflineMark.tsx'
+import type { HostApp } from '../device/places/stores/hosted-lab.ts'
 import styles from './CourseIndex.module.css'
 
 /** `isGradual`: the parts appear one a frame. */
@@ -164,7 +165,7 @@ function Finishing() {
 
 /** Lets learners open their own services. It comes after the course. */
 function OwnFolder() {
-  const { openHosted } = useAppStores()
+  const { openHosted } = useAppStores<HostApp>()
   return (
     <section className={styles.part} aria-labelledby="own">
       <h2 id="own" className={styles.partTitle}>

@@ -1,10 +1,11 @@
 import { Link } from 'wouter'
 import { useAppStores } from '../shared/hooks.tsx'
+import type { PuzzleApp } from '../practice/puzzles/stores/puzzles.ts'
 import styles from './PuzzleInvitation.module.css'
 
 /** [RV9] Leads to the puzzles from another page, if the site has any. */
 export function PuzzleInvitation() {
-  const { puzzles } = useAppStores()
+  const { puzzles } = useAppStores<PuzzleApp>()
   if (puzzles === undefined) return null
   const solved = Math.min(puzzles.countSolved(), puzzles.count)
   if (solved > 0)

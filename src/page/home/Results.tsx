@@ -9,6 +9,7 @@ import { dateText } from '../course/dates.ts'
 import { resultText } from '../course/result-text.ts'
 import styles from './Results.module.css'
 import { isUnfinished, useUnfinished } from '../course/use-unfinished.ts'
+import type { SittingApp } from '../sittings/stores/open.ts'
 
 /** The learner's best result in each of these lessons. */
 export function Results({ cards }: { cards: readonly LessonCard[] }) {
@@ -39,7 +40,7 @@ const LISTED = 5
 
 /** The incidents of the day that the learner has handed in. */
 export function Incidents() {
-  const { loadIncidents } = useAppStores()
+  const { loadIncidents } = useAppStores<SittingApp>()
   const [incidents, setIncidents] = useState<Incident[] | 'failed'>([])
   useEffect(() => void loadIncidents().then(setIncidents, () => setIncidents('failed')), [loadIncidents])
   return (

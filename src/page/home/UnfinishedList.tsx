@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import { countText } from '../../views/reducers/units.ts'
 import { useAppStores, useProgress } from '../shared/hooks.tsx'
-import type { UnfinishedState } from '../course/stores/unfinished/unfinished.ts'
+import type { UnfinishedState } from '../course/stores/unfinished.ts'
 import { sittingText } from '../sittings/sitting-text.ts'
 import styles from './UnfinishedList.module.css'
 

@@ -1,4 +1,5 @@
-import { formatDay, MINUTES, postponedText, type Plan } from '../practice/daily/stores/schedule.ts'
+import { formatDay, MINUTES, postponedText } from '../practice/daily/stores/schedule.ts'
+import type { Plan } from '../course/stores/history.ts'
 import { countText } from '../../views/reducers/units.ts'
 
 interface ReviewsText {

@@ -2,10 +2,8 @@ import { createContext, useContext, useEffect, useMemo, useSyncExternalStore, ty
 import { useStore } from 'zustand/react'
 import type { StoreApi } from 'zustand/vanilla'
 import { namesOfChecks } from '../../contract/check-names.ts'
-import type { ChecksState } from './stores/checks.ts'
-import { logKey } from './stores/checks.ts'
-import type { LabEvent, Lesson, Ns } from '../shared/stores/contract.ts'
-import { selectPytestFiles, selectTextFiles } from '../shared/stores/contract.ts'
+import { logKey, type ChecksState } from './stores/checks.ts'
+import { selectPytestFiles, selectTextFiles, type LabEvent, type Lesson, type Ns } from '../shared/stores/contract.ts'
 import { createDisplayedLog, type DisplayedLog, type Frames } from './stores/displayed-log.ts'
 import { isStarting, type RunState } from './stores/run/state.ts'
 import { isOwnProject, type LessonStores } from './stores/lesson-stores.ts'
@@ -44,10 +42,10 @@ export function LessonStoresProvider({ stores, children }: { stores: LessonStore
 }
 
 /** The vanilla stores of the open lesson, for event handlers that only want to read or act once. */
-export function useLessonStores(): LessonStores {
+export function useLessonStores<Stores extends LessonStores = LessonStores>(): Stores {
   const stores = useContext(LessonContext)
   if (stores === null) throw new Error('Lesson hooks need a <LessonStoresProvider> above them')
-  return stores
+  return stores as Stores
 }
 
 export const useWorkspace = <T,>(select: (state: WorkspaceState) => T): T =>

@@ -1,9 +1,8 @@
 import { X } from 'lucide-react'
 import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import { getFileText, type Files } from '../../contract/files.ts'
+import { getFileText, computeFileEdits, type Files } from '../../contract/files.ts'
 import { listLocated } from '../../contract/location.ts'
 import { codingSteps } from '../../course/diff/coding-steps.ts'
-import { computeFileEdits } from '../shared/stores/files.ts'
 import { canEdit, useChecks, useLessonStores, useUi, useWorkspace } from '../lab/index.ts'
 import { mergeText } from '../shared/stores/merge-text.ts'
 import { trackLine, trackRange } from '../lab/stores/track-lines.ts'
@@ -13,6 +12,7 @@ import { offerUndo } from '../workbench/commands/undo.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
 import { findNeededLine } from './needed-line.ts'
 import { lazyPart } from '../design/lazy.tsx'
+import type { VersionedStores } from '../workbench/versions/stores/versions.ts'
 import styles from './Comparison.module.css'
 
 const DiffView = lazyPart(() => import('../editor/DiffView.tsx'))
@@ -26,7 +26,7 @@ export default function Comparison() {
 
 /** What one step changes. A learner who is stuck can go on from there. */
 function StepSolution({ id }: { id: string }) {
-  const { lesson, workspace, versions, ui } = useLessonStores()
+  const { lesson, workspace, versions, ui } = useLessonStores<VersionedStores>()
   const { title, before, after } = useMemo(() => codingSteps(lesson).find((step) => step.id === id)!, [lesson, id])
   const isEditable = useWorkspace(({ hold }) => canEdit(hold))
   const use = async () => {

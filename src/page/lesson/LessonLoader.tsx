@@ -8,10 +8,11 @@ import { EarlyLesson } from './early/EarlyLesson.tsx'
 import { Message } from '../shared/Message.tsx'
 import { NotFound } from '../shared/NotFound.tsx'
 import { Opened } from '../workbench/Opened.tsx'
+import type { LessonApp } from './stores/ports.ts'
 
 /** Loads a lesson and opens it, or opens a shared run of it. */
 export function LessonLoader({ id, link }: { id: string; link?: RunLink }) {
-  const { cards, loadLesson, openLesson } = useAppStores()
+  const { cards, loadLesson, openLesson } = useAppStores<LessonApp>()
   const known = cards.find((card) => card.id === id)
   const open = useCallback(async () => openLesson(await loadLesson(id, link), link), [id, link, loadLesson, openLesson])
   const text = useText(id)

@@ -1,6 +1,6 @@
 import { crc32 } from '../../lib/crc32.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import type { AppStores } from '../shell/stores/stores.ts'
+import type { AppStores } from '../shared/stores/app-stores.ts'
 import { recordAttempt } from '../course/stores/history.ts'
 
 const QUESTION = '.callout-question'

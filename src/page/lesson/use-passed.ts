@@ -1,4 +1,4 @@
-import { hasPassed } from '../shared/stores/progress/progress.ts'
+import { hasPassed } from '../lab/stores/checks.ts'
 import { passedEarlier } from './stores/passed-earlier.ts'
 import { useChecks, useLessonStores, useWorkspace } from '../lab/index.ts'
 import { useProgress } from '../shared/hooks.tsx'

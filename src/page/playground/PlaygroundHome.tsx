@@ -1,5 +1,5 @@
+import type { PropsWithChildren } from 'react'
 import { Link } from 'wouter'
-import { BackupLine } from '../device/backup/BackupLine.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Toasts } from '../design/index.ts'
 import { useTitle } from '../shared/use-title.ts'
@@ -10,7 +10,7 @@ import { useCreateProject } from './use-create-project.ts'
 import styles from './PlaygroundHome.module.css'
 
 /** The playground's first page: ways to start a project, and the learner's projects. */
-export default function PlaygroundHome() {
+export default function PlaygroundHome({ children }: PropsWithChildren) {
   useTitle('Playground')
   const create = useCreateProject()
   return (
@@ -32,7 +32,7 @@ export default function PlaygroundHome() {
             <p>
               Do you teach? <Link href="/write">Write a lesson</Link>, from a template or from one of your projects.
             </p>
-            <BackupLine />
+            {children}
           </div>
         </div>
       </main>

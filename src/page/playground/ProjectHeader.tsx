@@ -12,7 +12,7 @@ import header from '../workbench/Header.module.css'
 import styles from './ProjectHeader.module.css'
 
 const RenameDialog = lazyDialog(() => import('./RenameDialog.tsx'))
-const ShareDialog = lazyDialog(() => import('../workbench/share/ShareDialog.tsx'))
+const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx'))
 
 /** The project's name in the header, and what can be done with the project as a whole. */
 export default function ProjectHeader({ project }: { project: OpenProject }) {

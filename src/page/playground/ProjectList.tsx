@@ -6,6 +6,7 @@ import { useAppStores } from '../shared/hooks.tsx'
 import type { Project, ProjectCard, Projects } from './stores/types.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, IconButton } from '../design/index.ts'
+import type { PlaygroundApp } from './stores/ports.ts'
 import styles from './ProjectList.module.css'
 
 const changedText = (ms: number): string =>
@@ -19,7 +20,7 @@ const KINDS = {
 /** The learner's projects, or an author's drafts. [U109] A deletion can be undone only while the list is shown, so it asks first. */
 export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
   const { title, plural, address } = KINDS[kind ?? 'project']
-  const { projects, schoolWork } = useAppStores()
+  const { projects, schoolWork } = useAppStores<PlaygroundApp>()
   const atSchool = kind === 'lesson' ? schoolWork?.lessonDrafts : undefined
   const [cards, setCards] = useState<ProjectCard[] | null>(null)
   const [deleted, setDeleted] = useState<Project[]>([])

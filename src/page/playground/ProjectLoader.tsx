@@ -6,10 +6,11 @@ import { Button } from '../design/Button.tsx'
 import { Message } from '../shared/Message.tsx'
 import { Opened } from '../workbench/Opened.tsx'
 import { withManualLinks } from '../design/manual-links.tsx'
+import type { PlaygroundApp } from './stores/ports.ts'
 
 /** Opens a project of the playground. */
 export default function ProjectLoader({ id }: { id: string }) {
-  const { openProject } = useAppStores()
+  const { openProject } = useAppStores<PlaygroundApp>()
   const open = useCallback(() => openProject(id), [id, openProject])
   return (
     <Opened

@@ -4,6 +4,7 @@ import type { AddKind, TemplateId } from '../../contract/scaffold.ts'
 import { useAppStores } from '../shared/hooks.tsx'
 import type { NewProject } from './stores/types.ts'
 import { KINDS } from './add/kinds.ts'
+import type { PlaygroundApp } from './stores/ports.ts'
 import styles from './Templates.module.css'
 
 /** A service in a card's diagram. `beside`: it does not follow from the one before it. */
@@ -67,7 +68,7 @@ const CARDS: Record<TemplateId, Card> = {
 
 /** [PG7] One card for each template. A click passes its project to `create`. */
 export function Templates({ create }: { create(make: () => Promise<NewProject>): Promise<void> }) {
-  const { scaffold } = useAppStores()
+  const { scaffold } = useAppStores<PlaygroundApp>()
   const isCreating = useRef(false)
   const start = async (id: TemplateId) => {
     // A double click creates one project.

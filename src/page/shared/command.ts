@@ -1,5 +1,3 @@
-import type { ShowToast } from '../workbench/commands/undo.ts'
-
 export interface Command {
   id: string
   title: string
@@ -44,3 +42,6 @@ export interface PageActions {
   /** Shows the effect of saving the code. Returns a function that replaces the words, if they are still shown. */
   saved(words: string): (later: string) => void
 }
+
+/** Shows a short message about what was done, with a button for the next action. */
+export type ShowToast = (words: string, action?: { title: string; run(): void }) => void

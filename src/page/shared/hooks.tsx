@@ -1,6 +1,6 @@
 import { createContext, useContext, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
-import type { AppStores } from '../shell/stores/stores.ts'
+import type { AppStores } from './stores/app-stores.ts'
 import type { Timers } from './stores/ports.ts'
 import type { ProgressState } from './stores/progress/progress.ts'
 import type { SettingsState } from './stores/settings.ts'
@@ -18,10 +18,11 @@ export function AppStoresProvider({ stores, children }: { stores: AppStores; chi
   return <AppContext value={stores}>{children}</AppContext>
 }
 
-export function useAppStores(): AppStores {
+/** A feature's screens name the extension that they need. */
+export function useAppStores<App extends AppStores = AppStores>(): App {
   const stores = useContext(AppContext)
   if (stores === null) throw new Error('useAppStores needs an <AppStoresProvider> above it')
-  return stores
+  return stores as App
 }
 
 export const useSettings = <T,>(select: (state: SettingsState) => T): T => useStore(useAppStores().settings, select)

@@ -1,4 +1,5 @@
-import { createContext, useContext, type ReactNode } from 'react'
+import { createContext, useContext, type ComponentType, type ReactNode } from 'react'
+import type { Lesson } from '../../contract/lesson.ts'
 
 /** A learner's official standing in a lesson, as a list of lessons shows it. */
 export interface LessonMark {
@@ -22,6 +23,9 @@ export interface SchoolSlots {
   /** The learner has begun this exam, and it has not ended. */
   isSitting?: boolean
   aboutCheck?: string | undefined
+  /** In a sitting. The school deals its exams itself. */
+  handInDrill?: ReactNode
+  ExamPage?: ComponentType<{ id: string; lesson: Lesson | null; isNew: boolean; gone: ReactNode }>
 }
 
 export const SchoolSlotsContext = createContext<SchoolSlots>({})

@@ -2,7 +2,7 @@ import { Fragment, Suspense, useEffect, type ComponentType, type ReactNode } fro
 import { Route, Router, Switch, useLocation } from 'wouter'
 import { useHashLocation } from 'wouter/use-hash-location'
 import { AppStoresProvider, useAppStores, useSettings } from '../shared/hooks.tsx'
-import type { AppStores } from './stores/stores.ts'
+import type { AppStores } from '../shared/stores/app-stores.ts'
 import { Guard } from '../design/Guard.tsx'
 import { Broken } from '../shared/Broken.tsx'
 import { LazyCourseIndex } from '../home/LazyCourseIndex.tsx'
@@ -11,6 +11,7 @@ import { NotFound } from '../shared/NotFound.tsx'
 import { TopBars } from './TopBars.tsx'
 import { useTheme } from '../shared/theme.ts'
 import { renewableLazy } from '../design/renewable-lazy.tsx'
+import { LoadLabPage } from '../workbench/Opened.tsx'
 
 /** Neither the first page nor a lesson needs these. */
 const around = () => import('./around.ts')
@@ -21,6 +22,8 @@ const ProjectLoader = renewableLazy(() => import('../playground/ProjectLoader.ts
 const SittingLoader = renewableLazy(async () => ({
   default: (await import('../sittings/SittingLoader.tsx')).SittingLoader,
 }))
+
+const loadLabPage = () => import('./lab-page/LessonPage.tsx')
 
 /** What a school puts around every page. */
 type Around = ComponentType<{ children: ReactNode }>
@@ -69,7 +72,9 @@ function Pages({ Around }: { Around: Around }) {
     )
   return (
     <Around>
-      <Routes />
+      <LoadLabPage value={loadLabPage}>
+        <Routes />
+      </LoadLabPage>
     </Around>
   )
 }

@@ -10,6 +10,7 @@ import { LessonSkeleton } from '../workbench/LessonSkeleton.tsx'
 import { Message } from '../shared/Message.tsx'
 import { Opened } from '../workbench/Opened.tsx'
 import { withManualLinks } from '../design/manual-links.tsx'
+import type { PlaygroundApp } from '../playground/stores/ports.ts'
 
 type Reading =
   | { state: 'reading' }
@@ -20,7 +21,7 @@ const importEmbedPage = () => import('./lab-page/EmbedPage.tsx')
 
 /** Reads a link to a run, and opens its lesson or its project. `isEmbedded`: in a frame of somebody's page. */
 export function LinkLoader({ text, isEmbedded = false }: { text: string; isEmbedded?: boolean }) {
-  const { readLink } = useAppStores()
+  const { readLink } = useAppStores<PlaygroundApp>()
   const [reading, setReading] = useState<Reading>({ state: 'reading' })
 
   useEffect(() => {
@@ -54,7 +55,7 @@ export function LinkLoader({ text, isEmbedded = false }: { text: string; isEmbed
 }
 
 function FolderRun({ link, isEmbedded }: { link: RunLink; isEmbedded: boolean }) {
-  const { openSharedFolder } = useAppStores()
+  const { openSharedFolder } = useAppStores<PlaygroundApp>()
   const open = useCallback(() => openSharedFolder(link, { waits: isEmbedded }), [link, isEmbedded, openSharedFolder])
   return (
     <Opened

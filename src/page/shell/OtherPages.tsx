@@ -1,9 +1,16 @@
-import { Suspense, useState } from 'react'
+import { Suspense, useState, type ComponentType } from 'react'
 import { Route, Switch } from 'wouter'
 import { useAppStores } from '../shared/hooks.tsx'
 import { renewableLazy } from '../design/renewable-lazy.tsx'
 import { LessonSkeleton } from '../workbench/LessonSkeleton.tsx'
 import { NotFound } from '../shared/NotFound.tsx'
+import { lazyPart } from '../design/lazy.tsx'
+import type { PageStores } from './stores/stores.ts'
+
+export interface ComposedStores extends PageStores {
+  /** Loads the pages that write lessons and open other people's. */
+  authoring?: () => Promise<{ default: ComponentType }>
+}
 
 const around = () => import('./around.ts')
 const FolderLoader = renewableLazy(async () => ({ default: (await around()).FolderLoader }))
@@ -23,138 +30,71 @@ const SelfTestPage = renewableLazy(() => import('../device/self-test/SelfTestPag
 const CertificatePage = renewableLazy(() => import('../certificates/CertificatePage.tsx'))
 const VerifyPage = renewableLazy(() => import('../certificates/VerifyPage.tsx'))
 const PlaygroundHome = renewableLazy(() => import('../playground/PlaygroundHome.tsx'))
+const BackupLine = lazyPart(() => import('../device/backup/BackupLine.tsx'))
 const GitHubLink = renewableLazy(() => import('../playground/import/GitHubLink.tsx'))
 
 /** The addresses that lead to neither the first page nor a lab. Their list alone would slow both down. */
 export default function OtherPages() {
-  const { authoring } = useAppStores()
+  const { authoring } = useAppStores<ComposedStores>()
   const [Authoring] = useState(() => renewableLazy(authoring!))
   return (
-    <Switch>
-      <Route path="/host">
-        <Suspense>
+    <Suspense>
+      <Switch>
+        <Route path="/host">
           <HostLoader />
-        </Suspense>
-      </Route>
-      <Route path="/folder">
-        <Suspense>
+        </Route>
+        <Route path="/folder">
           <FolderLoader key="last" />
-        </Suspense>
-      </Route>
-      <Route path="/folder/choose">
-        <Suspense>
+        </Route>
+        <Route path="/folder/choose">
           <FolderLoader key="choose" choose />
-        </Suspense>
-      </Route>
-      <Route path="/playground">
-        <Suspense>
-          <PlaygroundHome />
-        </Suspense>
-      </Route>
-      <Route path="/playground/github/*">
-        {(params) => (
-          <Suspense>
-            <GitHubLink key={params['*']} path={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/part/:part">
-        {({ part }) => (
-          <Suspense>
-            <PartPage part={part} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/part/:part/review">
-        {({ part }) => (
-          <Suspense>
-            <PartReview key={part} part={part} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/review">
-        <Suspense>
+        </Route>
+        <Route path="/playground">
+          <PlaygroundHome>
+            <BackupLine />
+          </PlaygroundHome>
+        </Route>
+        <Route path="/playground/github/*">{(params) => <GitHubLink key={params['*']} path={params['*']} />}</Route>
+        <Route path="/part/:part">{({ part }) => <PartPage part={part} />}</Route>
+        <Route path="/part/:part/review">{({ part }) => <PartReview key={part} part={part} />}</Route>
+        <Route path="/review">
           <ReviewPage />
-        </Suspense>
-      </Route>
-      <Route path="/defend/*">
-        {(params) => (
-          <Suspense>
-            <DefencePage id={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/puzzles/:id?/:moves?">
-        {(params) => (
-          <Suspense>
-            <PuzzlePages {...params} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/progress">
-        <Suspense>
+        </Route>
+        <Route path="/defend/*">{(params) => <DefencePage id={params['*']} />}</Route>
+        <Route path="/puzzles/:id?/:moves?">{(params) => <PuzzlePages {...params} />}</Route>
+        <Route path="/progress">
           <ProgressPage />
-        </Suspense>
-      </Route>
-      <Route path="/record/:part">
-        {({ part }) => (
-          <Suspense>
-            <RecordPage part={part} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/certificate/*?">
-        {(params) => (
-          <Suspense>
-            <CertificatePage chosen={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/verify/*?">
-        {(params) => (
-          <Suspense>
-            <VerifyPage key={params['*']} given={params['*']} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/glossary/*?">
-        <Suspense>
+        </Route>
+        <Route path="/record/:part">{({ part }) => <RecordPage part={part} />}</Route>
+        <Route path="/certificate/*?">{(params) => <CertificatePage chosen={params['*']} />}</Route>
+        <Route path="/verify/*?">{(params) => <VerifyPage key={params['*']} given={params['*']} />}</Route>
+        <Route path="/glossary/*?">
           <GlossaryPage />
-        </Suspense>
-      </Route>
-      <Route path="/school/*?">
-        <Suspense>
+        </Route>
+        <Route path="/school/*?">
           <SchoolPages />
-        </Suspense>
-      </Route>
-      <Route path={/^\/(write|shared)(\/|$)/}>
-        <Suspense fallback={<LessonSkeleton title="Lesson" />}>
-          <Authoring />
-        </Suspense>
-      </Route>
-      <Route path="/offline">
-        <Suspense>
+        </Route>
+        <Route path={/^\/(write|shared)(\/|$)/}>
+          <Suspense fallback={<LessonSkeleton title="Lesson" />}>
+            <Authoring />
+          </Suspense>
+        </Route>
+        <Route path="/offline">
           <OfflinePage />
-        </Suspense>
-      </Route>
-      <Route path="/self-test">
-        <Suspense>
+        </Route>
+        <Route path="/self-test">
           <SelfTestPage />
-        </Suspense>
-      </Route>
-      <Route path="/accessibility">
-        <Suspense>
+        </Route>
+        <Route path="/accessibility">
           <ManualPage />
-        </Suspense>
-      </Route>
-      <Route path="/manual/*?">
-        <Suspense>
+        </Route>
+        <Route path="/manual/*?">
           <ManualPage />
-        </Suspense>
-      </Route>
-      <Route>
-        <NotFound />
-      </Route>
-    </Switch>
+        </Route>
+        <Route>
+          <NotFound />
+        </Route>
+      </Switch>
+    </Suspense>
   )
 }

@@ -27,16 +27,15 @@ import {
   createPassJournal,
   localFolderJournal,
   localSettings,
-  createSittingStorage,
+  createActivityStorage,
   createSolvedPuzzles,
 } from '../shared/stores/storage/local.ts'
 import { openTabChannel } from '../shared/stores/storage/tabs.ts'
 import { createPatientStorage } from '../shared/stores/storage/patient-storage.ts'
-import { createStores, type AppStores } from './stores/stores.ts'
+import { createStores, type StorePorts } from './stores/stores.ts'
 import { pageTimers } from '../shared/hooks.tsx'
 import type { RuntimeChoice } from '../lab/stores/runtime-choice.ts'
 import type { ProjectStorage } from '../playground/stores/types.ts'
-import type { StorePorts } from '../shared/stores/ports.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
@@ -50,6 +49,7 @@ import { lazyRuntime } from '../lab/adapters/lazy-runtime.ts'
 import { isIsolatedPage } from '../device/offline/adapters/isolated-address.ts'
 import type { ClassCourse, SchoolClient } from '../shared/stores/school/client.ts'
 import type { Platform } from '../school/platform/adapters/open.ts'
+import type { ComposedStores } from './OtherPages.tsx'
 
 /** Only the page's own sandbox runs checks ahead, so this is kept up to date once that has loaded. */
 const backgroundWork = createStore(() => ({ isHidden: false, isBatteryLow: false }))
@@ -135,7 +135,7 @@ async function loadLinked(id: string, { start }: RunLink): Promise<Lesson> {
 }
 
 /** The composition root: the only place that chooses which implementation stands behind each port. */
-export async function composeApp(platform?: Platform, school?: SchoolClient): Promise<AppStores> {
+export async function composeApp(platform?: Platform, school?: SchoolClient): Promise<ComposedStores> {
   ofClass = school?.course
   const cards = ofClass?.cards ?? ofSite
   const place = new URL('.', document.baseURI).pathname
@@ -216,7 +216,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
     requestsInReadme: async (text) => (await import('../../course/lesson/readme.ts')).extractReadmeRequests(text),
     settings: localSettings,
-    sittings: createSittingStorage(owner, local),
+    activity: createActivityStorage(owner, local),
     answers: createAnswerStorage(owner, local),
     solvedPuzzles,
     checkpoints: async () => (await import('../sittings/stores/checkpoint-database.ts')).openCheckpoints(owner),
@@ -243,7 +243,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     now: () => Date.now(),
     newId,
   }
-  const stores: AppStores = createStores(
+  const stores: ComposedStores = createStores(
     { title, summary, audience, cards, loadLesson: loadOwn, loadGlossary, loadTexts },
     ports,
   )

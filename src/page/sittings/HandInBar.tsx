@@ -1,4 +1,4 @@
-import { Suspense, useState } from 'react'
+import { useState } from 'react'
 import { Link } from 'wouter'
 import { useAppStores } from '../shared/hooks.tsx'
 import { useLesson } from '../lab/index.ts'
@@ -8,10 +8,8 @@ import bar from '../lesson/CheckBar.module.css'
 import { warningsOf } from './hand-in-warnings.ts'
 import { SaveButton } from './SaveButton.tsx'
 import { useSitting } from './use-sitting.ts'
-import { lazyPart } from '../design/lazy.tsx'
+import { useSchoolSlots } from '../shared/school-slots.ts'
 import styles from './scoring/sitting.module.css'
-
-const ToSchool = lazyPart(() => import('../school/learner/HandIn.tsx'))
 
 export function HandInBar() {
   const isOver = useSitting(({ result, record }) => (record.day === undefined ? record.handedIn : result) !== null)
@@ -60,6 +58,7 @@ function HandIn() {
 function Afterwards() {
   const { id, sitting } = useLesson()
   const { school } = useAppStores()
+  const { handInDrill } = useSchoolSlots()
   const record = useSitting((state) => state.record)
   const hasResult = useSitting(({ result }) => result !== null)
   const save = useSitting((state) => state.save)
@@ -68,11 +67,7 @@ function Afterwards() {
   if (record.day !== undefined) return <Link href="/">All lessons</Link>
   return (
     <>
-      {school && hasResult && (
-        <Suspense>
-          <ToSchool isDrill />
-        </Suspense>
-      )}
+      {hasResult && handInDrill}
       <SaveButton save={save} />
       {hasResult && <Link href={`/sitting/${id}/new`}>Sit again</Link>}
     </>

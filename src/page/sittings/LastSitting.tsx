@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useAppStores } from '../shared/hooks.tsx'
 import type { FinishedSitting } from './stores/saved-sitting.ts'
-import type { Seat } from './stores/open.ts'
+import type { Seat, SittingApp } from './stores/open.ts'
 import { useHasInstructor } from '../shared/use-has-instructor.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
@@ -52,7 +52,7 @@ export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
 /** Offers a finished sitting whose lesson cannot be opened. */
 export function StoredSitting({ id }: { id: string }) {
   const hasInstructor = useHasInstructor()
-  const { finishedSitting } = useAppStores()
+  const { finishedSitting } = useAppStores<SittingApp>()
   const [finished, setFinished] = useState<FinishedSitting | null>(null)
   useEffect(() => void finishedSitting(id).then(setFinished, () => {}), [finishedSitting, id])
   if (finished === null) return null

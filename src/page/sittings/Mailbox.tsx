@@ -2,7 +2,7 @@ import { Fragment, useEffect } from 'react'
 import { Inbox } from 'lucide-react'
 import { minutesText } from '../../course/sitting/action-text.ts'
 import { useLessonStores } from '../lab/index.ts'
-import type { Mail } from './stores/state.ts'
+import type { Mail, SittingStores } from './stores/state.ts'
 import { classes, EmptyState, InlineCode, toast } from '../design/index.ts'
 import { DiffLink } from './Deployments.tsx'
 import { useSitting } from './use-sitting.ts'
@@ -71,7 +71,7 @@ function MailText({ text, deployment: seq }: Pick<Mail, 'text'> & { deployment: 
 
 /** Announces a mail, because the mailbox may be out of view. Those that a replay brings again are no news. */
 export function MailToasts() {
-  const { sitting } = useLessonStores()
+  const { sitting } = useLessonStores<SittingStores>()
   useEffect(
     () =>
       sitting!.subscribe(({ mails, phase }, before) => {

@@ -3,16 +3,14 @@ import { CloudOff, Compass } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { Lesson } from '../../contract/lesson.ts'
 import { useAppStores } from '../shared/hooks.tsx'
-import type { Seat } from './stores/open.ts'
+import type { Seat, SittingApp } from './stores/open.ts'
 import { Button } from '../design/index.ts'
 import { LessonSkeleton } from '../workbench/LessonSkeleton.tsx'
 import { Message } from '../shared/Message.tsx'
 import { Opened } from '../workbench/Opened.tsx'
 import { Conditions } from './scoring/Conditions.tsx'
 import { LastSitting, ReplaceDialog, StoredSitting } from './LastSitting.tsx'
-import { renewableLazy } from '../design/renewable-lazy.tsx'
-
-const ExamPage = renewableLazy(() => import('../school/exams/ExamPage.tsx'))
+import { useSchoolSlots } from '../shared/school-slots.ts'
 
 const TODAY = 'The incident of the day'
 
@@ -21,7 +19,8 @@ const TODAY = 'The incident of the day'
  * or if a new one is wanted.
  */
 export function SittingLoader({ id, isNew = false }: { id?: string; isNew?: boolean }) {
-  const { cards, loadLesson, seatAt, school } = useAppStores()
+  const { cards, loadLesson, seatAt } = useAppStores<SittingApp>()
+  const { ExamPage } = useSchoolSlots()
   const card = cards.find((one) => (id === undefined ? one.daily : one.id === id))
   const [found, setFound] = useState<{ lesson: Lesson; seat: Seat | null } | Error | null>(null)
   useEffect(() => {
@@ -33,10 +32,10 @@ export function SittingLoader({ id, isNew = false }: { id?: string; isNew?: bool
   const title = id === undefined ? TODAY : (card?.title ?? '')
   const gone = <Gone id={id} />
   if (card === undefined || (found !== null && 'seat' in found && found.seat === null))
-    return school === null || id === undefined ? gone : <ExamPage id={id} lesson={null} isNew={isNew} gone={gone} />
+    return !ExamPage || id === undefined ? gone : <ExamPage id={id} lesson={null} isNew={isNew} gone={gone} />
   if (found === null) return <LessonSkeleton title={title} />
   if (found instanceof Error) return <NotLoaded id={id} error={found} again={() => location.reload()} />
-  if (school !== null && card.isExam) return <ExamPage id={card.id} lesson={found.lesson} isNew={isNew} gone={gone} />
+  if (ExamPage && card.isExam) return <ExamPage id={card.id} lesson={found.lesson} isNew={isNew} gone={gone} />
   return <AtSeat key={String(isNew)} title={title} lesson={found.lesson} seat={found.seat!} isNew={isNew} />
 }
 

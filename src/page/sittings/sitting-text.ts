@@ -1,6 +1,6 @@
 import { minutesText } from '../../course/sitting/action-text.ts'
 import { MS } from '../../lib/time.ts'
-import type { Standing } from './stores/clock.ts'
+import type { Standing } from '../course/stores/unfinished.ts'
 
 /** [U114] Says whether a sitting's clock runs, and what will start it. */
 export function sittingText(standing: Standing): string {

@@ -31,7 +31,7 @@ export const EditorPane = (props: { withNotices?: boolean; withFailure?: boolean
 function Code({ withNotices = true, withFailure = true }) {
   const { Comparison, Debugger, FailureBar, Notices, RuntimeButton } = useParts()
   const isDebugging = useUi((ui) => ui.debugging !== null)
-  const { sitting, lesson } = useLessonStores()
+  const { kind, lesson } = useLessonStores()
   const isBesideTask = useWorkspace(
     ({ active }) => Object.keys(lesson.solution).length > 0 && !(active in lesson.solution),
   )
@@ -66,7 +66,7 @@ function Code({ withNotices = true, withFailure = true }) {
           <FileTabs />
           <div className={bar.run} style={{ anchorName: anchorOf('solution') }}>
             <SolutionButton />
-            {isPhone && sitting === undefined && <RuntimeButton />}
+            {isPhone && kind !== 'sitting' && <RuntimeButton />}
             <EnlargeButton part="code" />
           </div>
         </div>

@@ -17,7 +17,7 @@ export function LayoutSwitch() {
   const stores = useLessonStores()
   const shown = useLayout()
   const isPinned = useSettings((settings) => stores.lesson.id in settings.layouts)
-  const hasSteps = stores.lesson.steps !== undefined && stores.sitting === undefined
+  const hasSteps = stores.lesson.steps !== undefined && stores.kind !== 'sitting'
   if (!useIsShown('layout')) return null
   return (
     <div className={styles.group} style={{ anchorName: anchorOf('layout') }} role="group" aria-label="Layout">

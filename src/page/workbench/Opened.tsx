@@ -1,28 +1,46 @@
-import { startTransition, Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react'
+import { createContext, startTransition, Suspense, use, useEffect, useState } from 'react'
+import type { ComponentType, ReactNode } from 'react'
 import { LessonStoresProvider, type LessonStores } from '../lab/index.ts'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
+import type { WorkbenchParts } from './parts.ts'
 
-/** Loaded in parallel with its content. The course index needs neither panes nor panels. */
-const importPage = () => import('../shell/lab-page/LessonPage.tsx')
+export interface LabPageProps {
+  /** Says whose run this is, in place of the banner's own words. */
+  aboutShared?: ReactNode
+  /** Takes the place of the banner's buttons. */
+  sharedActions?: ReactNode
+  header?: ReactNode
+  /** Below the header. */
+  banner?: ReactNode
+  /** Replaces some of the usual parts. Must be the same function on every render. */
+  changeParts?(usual: WorkbenchParts): WorkbenchParts
+}
+
+export type LabPage = ComponentType<LabPageProps>
+
+/** The shell puts the page of a lab together from all features. It is loaded in parallel with its content. */
+export const LoadLabPage = createContext<(() => Promise<{ default: LabPage }>) | null>(null)
 
 type Loading =
   | { state: 'loading' }
   | { state: 'failed'; error: Error }
-  | { state: 'open'; stores: LessonStores; Page: ComponentType }
+  | { state: 'open'; stores: LessonStores; Page: LabPage }
 
 interface Opening {
   title: string
   /** Must be the same function on every render. */
   open(): Promise<LessonStores>
-  /** Loads the page that shows the lab. Must be the same function on every render. */
-  page?(): Promise<{ default: ComponentType }>
+  /** Loads another page than the usual one. Must be the same function on every render. */
+  page?(): Promise<{ default: LabPage }>
+  children?(Page: LabPage): ReactNode
   /** Shown while it loads. */
   early?: ReactNode
   failed(error: Error, again: () => void): ReactNode
 }
 
 /** Opens the stores of a lab, shows its page, and closes them when the learner leaves. */
-export function Opened({ title, open, page = importPage, early = <LessonSkeleton title={title} />, failed }: Opening) {
+export function Opened({ title, open, early = <LessonSkeleton title={title} />, failed, children, ...given }: Opening) {
+  const page = given.page ?? use(LoadLabPage)!
   const [loading, setLoading] = useState<Loading>({ state: 'loading' })
   const [attempt, setAttempt] = useState(0)
 
@@ -54,9 +72,7 @@ export function Opened({ title, open, page = importPage, early = <LessonSkeleton
   if (loading.state === 'loading') return early
   return (
     <LessonStoresProvider stores={loading.stores}>
-      <Suspense fallback={early}>
-        <loading.Page />
-      </Suspense>
+      <Suspense fallback={early}>{children ? children(loading.Page) : <loading.Page />}</Suspense>
     </LessonStoresProvider>
   )
 }

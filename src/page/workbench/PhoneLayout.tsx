@@ -1,6 +1,5 @@
 import { Suspense, useEffect, useRef } from 'react'
 import { BookOpen, Code, Network, Play, Square } from 'lucide-react'
-import { HOSTED_LESSON_ID } from '../shared/stores/reserved-lesson-ids.ts'
 import { useLessonStores, useRun, useStarting, useUi, isLive, type LessonStores, type Sheet } from '../lab/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { classes } from '../design/index.ts'
@@ -77,19 +76,18 @@ export function PhoneLayout() {
   )
 }
 
-function subjectOf({ sitting, folder, playground, lesson }: LessonStores): string {
-  if (sitting !== undefined) return 'Sitting'
-  if (folder !== null) return 'Folder'
-  if (playground !== undefined && !playground.card.getState().kind) return 'Project'
-  return lesson.id === HOSTED_LESSON_ID ? 'Host' : 'Lesson'
+const SUBJECTS: Partial<Record<LessonStores['kind'], string>> = {
+  sitting: 'Sitting',
+  folder: 'Folder',
+  project: 'Project',
+  host: 'Host',
 }
 
 function BottomBar() {
   const { DeployButton } = useParts()
   const sheet = useUi((ui) => ui.sheet)
   const showSheet = useUi((ui) => ui.showSheet)
-  const stores = useLessonStores()
-  const { sitting } = stores
+  const { kind } = useLessonStores()
   return (
     <nav className={styles.bar} aria-label="Lesson, code, lab">
       {SHEETS.map(({ id, title, Icon }) => (
@@ -101,10 +99,10 @@ function BottomBar() {
           onClick={() => showSheet(id)}
         >
           <Icon aria-hidden="true" />
-          {id === 'prose' ? subjectOf(stores) : title}
+          {id === 'prose' ? (SUBJECTS[kind] ?? 'Lesson') : title}
         </button>
       ))}
-      {sitting === undefined ? (
+      {kind !== 'sitting' ? (
         <RunItem />
       ) : (
         <Suspense>

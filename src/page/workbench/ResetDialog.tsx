@@ -6,16 +6,17 @@ import { Dialog } from '../design/Dialog.tsx'
 import { Button, plainToast } from '../design/index.ts'
 import { offerUndo } from './commands/undo.ts'
 import { countEdited } from './count-edited.ts'
+import type { VersionedStores } from './versions/stores/versions.ts'
 
-function beginningOf({ folder, playground, lesson }: LessonStores): string {
+function beginningOf({ kind, folder, lesson }: LessonStores): string {
   if (lesson.milestone) return 'before any code was written for the project'
-  if (playground !== undefined) return 'when you created the project'
+  if (kind === 'project' || kind === 'draft') return 'when you created the project'
   return folder === null ? 'at the start of the lesson' : 'when this page opened the folder'
 }
 
 /** Asks before discarding edits, and offers to restore them afterwards. */
 export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; onClose(): void }) {
-  const stores = useLessonStores()
+  const stores = useLessonStores<VersionedStores>()
   const { lesson, workspace } = stores
   const { progress } = useAppStores()
   const isFreshStart = useProgress(({ byLesson }) => what === 'all' && needsFreshStart(byLesson[lesson.id]))

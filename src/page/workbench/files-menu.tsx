@@ -14,14 +14,15 @@ import {
   Undo2,
   Upload,
 } from 'lucide-react'
-import { canEdit, type LessonStores } from '../lab/index.ts'
+import { canEdit } from '../lab/index.ts'
 import { plainToast, type MenuEntry } from '../design/index.ts'
 import { countEdited } from './count-edited.ts'
 import { addFiles, pickFiles } from './files/add-files.ts'
+import type { VersionedStores } from './versions/stores/versions.ts'
 
 /** The entries of the menu beside the tabs. They load when it opens (U18). */
 export function filesMenu(
-  { folder, sitting, workspace, versions, lesson }: LessonStores,
+  { kind, folder, workspace, versions, lesson }: VersionedStores,
   hasSolution: boolean,
   command: (id: string) => void,
 ): MenuEntry[] {
@@ -133,7 +134,7 @@ export function filesMenu(
             onSelect: () => command('folder'),
           },
         ]),
-    ...(sitting === undefined
+    ...(kind !== 'sitting'
       ? [
           {
             id: 'copy',

@@ -2,7 +2,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
 import { useLesson, useUi, type LessonStores } from '../lab/index.ts'
 import { useSettings } from '../shared/hooks.tsx'
-import type { AppStores } from '../shell/stores/stores.ts'
+import type { AppStores } from '../shared/stores/app-stores.ts'
 
 type App = Pick<AppStores, 'settings'>
 

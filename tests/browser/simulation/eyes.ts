@@ -1,4 +1,4 @@
-import type { AppStores } from '../../../src/page/shell/stores/stores.ts'
+import type { PageStores } from '../../../src/page/shell/stores/stores.ts'
 import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
 import type { Button, Person, Place, Screen } from '../../page/simulation/browser.ts'
 
@@ -68,7 +68,7 @@ export function installEyes(addresses: Record<Place, string>): void {
     while (fiber && fiber.memoizedProps?.stores?.[member] === undefined) fiber = fiber.return
     return fiber?.memoizedProps!.stores as Stores | undefined
   }
-  const app = () => storesAbove<AppStores>(document.querySelector('#root > *'), 'cards')
+  const app = () => storesAbove<PageStores>(document.querySelector('#root > *'), 'cards')
 
   function readText(): string | null {
     // A sitting opens with its editor folded away.

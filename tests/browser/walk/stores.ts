@@ -1,5 +1,5 @@
 import type { JSHandle } from '@playwright/test'
-import type { AppStores } from '../../../src/page/shell/stores/stores.ts'
+import type { PageStores } from '../../../src/page/shell/stores/stores.ts'
 import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
 import type { Page } from '../test.ts'
 
@@ -30,7 +30,7 @@ export async function rememberLayout(page: Page): Promise<() => Promise<void>> {
         },
       }
     },
-    [await lessonStores(page), await storesWith<AppStores>(page, 'settings')] as const,
+    [await lessonStores(page), await storesWith<PageStores>(page, 'settings')] as const,
   )
   return () => restore.evaluate(({ run }) => run())
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from 'vitest'
 import { SECOND } from '../../../src/lib/time.ts'
-import { createStores, type AppStores } from '../../../src/page/shell/stores/stores.ts'
+import { createStores, type PageStores } from '../../../src/page/shell/stores/stores.ts'
 import { createDailyReview } from '../../../src/page/practice/daily/stores/daily-review.ts'
 import { nextLesson } from '../../../src/page/course/next-lesson.ts'
-import { unfinishedOf } from '../../../src/page/course/stores/unfinished/unfinished.ts'
+import { unfinishedOf } from '../../../src/page/course/stores/unfinished.ts'
 import { GROWN_QUIZ, quiz } from '../../course/sitting/quiz.ts'
 import { begun, candidate, lesson as exam } from '../sittings/candidate.ts'
 import { fakeBrowser, lesson } from '../fakes.ts'
 
-async function look(app: AppStores) {
+async function look(app: PageStores) {
   const unfinished = unfinishedOf(app)
   await unfinished.getState().refresh()
   return unfinished.getState()

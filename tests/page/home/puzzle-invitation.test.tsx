@@ -2,12 +2,12 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Router } from 'wouter'
 import { AppStoresProvider } from '../../../src/page/shared/hooks.tsx'
-import type { AppStores } from '../../../src/page/shell/stores/stores.ts'
+import type { PageStores } from '../../../src/page/shell/stores/stores.ts'
 import { PuzzleInvitation } from '../../../src/page/home/PuzzleInvitation.tsx'
 
 const render = (stores: object): string =>
   renderToStaticMarkup(
-    <AppStoresProvider stores={stores as AppStores}>
+    <AppStoresProvider stores={stores as PageStores}>
       <Router ssrPath="/">
         <PuzzleInvitation />
       </Router>

@@ -9,7 +9,7 @@ import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import type { LessonProgress } from '../../../src/page/shared/stores/ports.ts'
 import { createDailyReview } from '../../../src/page/practice/daily/stores/daily-review.ts'
 import { findDueDefence } from '../../../src/page/course/due-defence.ts'
-import { unfinishedOf } from '../../../src/page/course/stores/unfinished/unfinished.ts'
+import { unfinishedOf } from '../../../src/page/course/stores/unfinished.ts'
 import { fakeBrowser, lesson, settle } from '../fakes.ts'
 
 const FILE = 'orders/main.py'
@@ -53,10 +53,10 @@ function world(most = 5) {
   async function otherTab(...passes: LessonProgress[]) {
     const { ports: plain, end } = browser.tab()
     endLast = end
-    const write: typeof plain.sittings.write = (name, value) =>
-      (lab.hasRoom || value === null) && plain.sittings.write(name, value)
+    const write: typeof plain.activity.write = (name, value) =>
+      (lab.hasRoom || value === null) && plain.activity.write(name, value)
     const now = () => new Date(2027, 0, 4 + time.day, 12).getTime() + time.ms++
-    const ports = { ...plain, now, sittings: { ...plain.sittings, write } }
+    const ports = { ...plain, now, activity: { ...plain.activity, write } }
     const course = { cards: [lesson, { ...lesson, id: 'other' }], loadLesson: async () => lesson }
     const app = createStores(course, ports)
     await app.progress.getState().load()

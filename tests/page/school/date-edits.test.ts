@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withTyped, type Edits, type Row } from '../../../src/page/school/teach/dates/edits.ts'
+import { withTyped, type Edits, type Row } from '../../../src/page/school/staff/date-edits.ts'
 
 const SAVED = { opens: null, due: null, timeZone: null, late: 1, penaltyPerDay: 0, attempts: null, extraMinutes: 0 }
 const typed = (...changes: Partial<Row>[]) =>

@@ -6,7 +6,7 @@ import { eraseStorage, sealOnErasure } from '../../../src/page/school/adapters/e
 import { shareSession } from '../../../src/page/school/adapters/share-session.ts'
 import { hasSharedSession, readSession, writeSession } from '../../../src/page/school/adapters/stored-session.ts'
 import { listUnsyncedWork } from '../../../src/page/school/adapters/unsynced-work.ts'
-import { createStores, type AppStores } from '../../../src/page/shell/stores/stores.ts'
+import { createStores, type PageStores } from '../../../src/page/shell/stores/stores.ts'
 import { connectLazily } from '../../../src/page/shared/stores/storage/connection.ts'
 import {
   createLocalJournal,
@@ -182,7 +182,7 @@ it('[SC74] names each kind of work that the school does not keep', async () => {
   const app = {
     ...createStores({ cards: [lesson], loadLesson: async () => lesson }, ports),
     school,
-  } as unknown as AppStores
+  } as unknown as PageStores
   const work = { sync: async () => {}, store: { getState: () => ({ isSaved: true, problem: '', refused: {} }) } }
   const list = () => listUnsyncedWork(app, work as unknown as SchoolWork, { listUnsaved: async () => [] })
   localStorage.setItem('faultline:sitting:school id-1:defence:part/finished', 'null')

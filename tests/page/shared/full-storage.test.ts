@@ -3,7 +3,7 @@ import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import {
   createAnswerStorage,
   createLocalJournal,
-  createSittingStorage,
+  createActivityStorage,
   createSolvedPuzzles,
 } from '../../../src/page/shared/stores/storage/local.ts'
 import { createPatientStorage } from '../../../src/page/shared/stores/storage/patient-storage.ts'
@@ -101,14 +101,14 @@ it('[U98] stores answers, puzzles, incidents and days of study later, and says s
   createAnswerStorage('', local).write(lesson.id, ['Yes'])
   createSolvedPuzzles('', local).add(['first'])
   createSolvedPuzzles('', local).add(['second'])
-  recordIncident(createSittingStorage('', local), incident)
-  addStudyDays(createSittingStorage('', local), [incident.day])
+  recordIncident(createActivityStorage('', local), incident)
+  addStudyDays(createActivityStorage('', local), [incident.day])
   timers.pass(5000)
   expect(local.isWaiting.getState()).toBe(true)
   room.isFull = false
   timers.pass(5000)
   expect(local.isWaiting.getState()).toBe(false)
-  const sittings = createSittingStorage()
+  const sittings = createActivityStorage()
   expect([createAnswerStorage().read(lesson.id), createSolvedPuzzles().read()]).toEqual([['Yes'], ['first', 'second']])
   expect([readIncidents(sittings), readStudyDays(sittings)]).toEqual([[incident], [incident.day]])
 })

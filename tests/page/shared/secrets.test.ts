@@ -4,11 +4,11 @@ import type { LabEvent } from '../../../src/contract/events.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import { readLink } from '../../../src/contract/link-encoding.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
-import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
 import { findSecretsInWork, textWithoutSecrets, withoutSecrets } from '../../../src/page/shared/secrets/stores/files.ts'
 import type { Secret } from '../../../src/page/shared/secrets/stores/redaction.ts'
 import type { Unnumbered } from '../fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from '../fakes.ts'
+import type { ProjectStores } from '../../../src/page/playground/stores/types.ts'
 
 const S = 'Zq81kTr0pW55'
 const MANIFEST = 'apiVersion: v1\nkind: Secret\nmetadata:\n  name: db\n'
@@ -121,7 +121,7 @@ const post = (body: string, ...headers: [string, string][]): WorldCommand => ({
 const linkIn = (path: string) => readLink(path.slice('/run/'.length))
 const KEYED = { ...lesson, start: { ...lesson.start, '.env': 'API_KEY=made-up-1234\n' } }
 
-async function ranProject(files: Files, ...log: Bare[]): Promise<LessonStores> {
+async function ranProject(files: Files, ...log: Bare[]): Promise<ProjectStores> {
   const { ports, runtime } = fakeBrowser().tab()
   const app = createStores({ cards: [], loadLesson: async () => KEYED }, ports)
   const project = { name: 'Shop', files: { 'compose.yaml': 'services: {}\n', ...files }, lesson: KEYED.id }

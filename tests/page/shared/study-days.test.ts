@@ -38,7 +38,7 @@ describe('[D30] a day of study', () => {
 
   it('survives damage to the others', () => {
     const { app, ports } = open()
-    ports.sittings.write('study-days', [null, 'yesterday', '2027-02-01'])
+    ports.activity.write('study-days', [null, 'yesterday', '2027-02-01'])
     expect(app.studyDays()).toEqual(['2027-02-01'])
   })
 })

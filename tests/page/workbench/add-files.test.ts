@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { createWorkspace } from '../../../src/page/lab/stores/workspace.ts'
-import type { ShowToast } from '../../../src/page/workbench/commands/undo.ts'
+import type { ShowToast } from '../../../src/page/shared/command.ts'
 import { addFiles } from '../../../src/page/workbench/files/add-files.ts'
 import { lesson } from '../fakes.ts'
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { createWorkspace } from '../../../src/page/lab/stores/workspace.ts'
-import { undoOrAsk, type ShowToast } from '../../../src/page/workbench/commands/undo.ts'
+import { undoOrAsk } from '../../../src/page/workbench/commands/undo.ts'
+import type { ShowToast } from '../../../src/page/shared/command.ts'
 import { lesson } from '../fakes.ts'
 
 const COMPOSE = 'services:\n  api:\n    build: api\n    restart: no\n    init: true\n'

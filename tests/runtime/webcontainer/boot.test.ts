@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { chosenRuntime } from '../../../src/page/lab/adapters/chosen-runtime.ts'
-import type { Fallback } from '../../../src/page/shared/stores/ports.ts'
+import type { Fallback } from '../../../src/page/lab/stores/ports.ts'
 import { BOOT_STEPS, type BootStep } from '../../../src/runtime/webcontainer/boot.ts'
 import { fakeRuntime } from '../../page/fake-runtime.ts'
 import { PAIR, runRequest } from '../labs.ts'

@@ -1,11 +1,10 @@
 import type { ComponentType } from 'react'
 import { createAuthoring, type Upload } from '../stores/authoring.ts'
 import { Pages } from '../Pages.tsx'
-import type { AppStores } from '../../shell/stores/stores.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { listFolder } from '../../playground/import/adapters/folder.ts'
 import { filterProjectFiles } from '../../playground/import/adapters/skip-files.ts'
 import { listZip } from '../../playground/import/adapters/zip.ts'
+import type { PlaygroundPorts, PlaygroundApp } from '../../playground/stores/ports.ts'
 
 async function listUpload(picked: readonly File[]): Promise<Upload> {
   const isZip = picked.length === 1 && !picked[0]!.webkitRelativePath
@@ -15,7 +14,7 @@ async function listUpload(picked: readonly File[]): Promise<Upload> {
 }
 
 /** Returns the pages that write lessons and open other people's. */
-export function authoringPages(app: AppStores, ports: StorePorts): { default: ComponentType } {
+export function authoringPages(app: PlaygroundApp, ports: PlaygroundPorts): { default: ComponentType } {
   const authoring = createAuthoring(app, ports, listUpload)
   return { default: () => <Pages authoring={authoring} /> }
 }

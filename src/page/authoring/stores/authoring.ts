@@ -9,11 +9,10 @@ import {
 import { computeFileEdits, type Files } from '../../../contract/files.ts'
 import type { LeftOut } from '../../../contract/folder.ts'
 import type { LessonFolder, PublishedEdition } from '../../../contract/lesson-folder.ts'
-import type { AppStores } from '../../shell/stores/stores.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { toDraftId } from '../../playground/stores/ids.ts'
 import { editionToCorrect } from '../../school/stores/lesson-editions.ts'
 import { loadLibrary, memoizeFolderFetch, type Library } from './library.ts'
+import type { PlaygroundPorts, PlaygroundApp } from '../../playground/stores/ports.ts'
 
 /** The files of a zip or a folder, before any is read. */
 export interface Upload {
@@ -26,9 +25,9 @@ export interface Upload {
 
 /** What all pages for authors share. */
 export interface Authoring {
-  app: AppStores
+  app: PlaygroundApp
   /** As for a project, so that a lesson can have packages of its own. */
-  ports: StorePorts
+  ports: PlaygroundPorts
   /** With a draft that comes from a class, it also has that class's lessons, which a milestone may continue. */
   library(draft?: Files): Promise<Library>
   listUpload(picked: readonly File[]): Promise<Upload>
@@ -45,7 +44,11 @@ export interface Authoring {
 export const DRAFT_NOT_FOUND =
   'This browser has no such draft. Unless a school keeps it for you, a draft is only in the browser that created it: download it there, and open the file here.'
 
-export function createAuthoring(app: AppStores, ports: StorePorts, listUpload: Authoring['listUpload']): Authoring {
+export function createAuthoring(
+  app: PlaygroundApp,
+  ports: PlaygroundPorts,
+  listUpload: Authoring['listUpload'],
+): Authoring {
   let library: Library | undefined
   const drafts = async () => (await (await app.projects()).list()).filter(({ kind }) => kind === 'lesson')
   const create = async (files: Files): Promise<string> =>

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../contract/lesson.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { loadDraft } from '../../lab/stores/saving/autosave.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 /** A shared lesson's id ends in the digest of its starter. */
 const nameOf = (id: string): string => id.slice(0, id.lastIndexOf('~') + 1)
@@ -18,7 +18,7 @@ function hasSameFiles({ start = {} }: Draft, lesson: Lesson): boolean {
  */
 export async function carryOverDraft(
   lesson: Lesson,
-  ports: Pick<StorePorts, 'drafts' | 'journal' | 'newId'>,
+  ports: Pick<BasePorts, 'drafts' | 'journal' | 'newId'>,
 ): Promise<{ from: string; draft: Draft; isStored: boolean } | null> {
   const ids = (await ports.drafts.ids?.().catch(() => [])) ?? []
   const loaded = await Promise.all(

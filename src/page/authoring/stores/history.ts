@@ -1,9 +1,8 @@
 import { DRAFT_NOTE_FILE } from '../../../authoring/editing/draft.ts'
 import { computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
 import { pickImages } from '../../../course/lesson/images.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { mergeVersions } from '../../workbench/versions/stores/merge.ts'
-import type { Version } from '../../workbench/versions/stores/types.ts'
+import type { Version, VersionPorts } from '../../workbench/versions/stores/types.ts'
 import { isProved, type ProofState } from './proof.ts'
 
 export const VERSION_MINUTES = 5
@@ -33,7 +32,7 @@ export interface History {
  * [AU4] Keeps a draft as it was before the first edit of a visit or of another version, and every few minutes. A version has whole
  * files, so that it still fits after the draft has come out of a backup.
  */
-export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionStorage' | 'now'>): History {
+export function createHistory(draftId: string, ports: Pick<VersionPorts, 'versionStorage' | 'now'>): History {
   let last = -Infinity
   async function keep(draft: Files, result: Pick<Version, 'outcome' | 'passed' | 'total'>): Promise<void> {
     const version = { at: (last = ports.now()), edits: pickVersionedFiles(draft), ...result }

@@ -5,19 +5,18 @@ import { PACKAGE_LOCK } from '../../../contract/packages.ts'
 import { formatProblem } from '../../../contract/usage-error.ts'
 import type { UntrustedLesson } from '../../../course/lesson/untrusted/read-folder.ts'
 import { toLinkBaseLesson } from '../../playground/folder/stores/lesson.ts'
-import type { AppStores } from '../../shell/stores/stores.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
-import { openPackages } from '../../playground/packages/stores/packages.ts'
-import { autosaveWorkspace, loadDraft, NO_AUTOSAVE } from '../../lab/stores/saving/autosave.ts'
+import { openPackages, type PackageStores } from '../../playground/packages/stores/packages.ts'
+import { loadDraft, NO_AUTOSAVE, openWork } from '../../lab/stores/saving/autosave.ts'
 import { createProgress } from '../../shared/stores/progress/progress.ts'
 import { isSharedLessonId } from '../../shared/stores/reserved-lesson-ids.ts'
 import { buildSharePath } from '../../workbench/share/stores/share-link.ts'
-import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
 import { createWorkspace } from '../../lab/stores/workspace.ts'
 import type { Authoring } from './authoring.ts'
 import { carryOverDraft } from './earlier-copy.ts'
+import type { PlaygroundPorts } from '../../playground/stores/ports.ts'
+import { createLessonStores } from '../../lesson/stores/create-stores.ts'
 
 /**
  * [AU11] The page's stores as a lesson from outside the course sees them. Its results reach neither a certificate nor a
@@ -43,7 +42,7 @@ interface Visit {
 async function loadWork(
   lesson: Lesson,
   progress: AppStores['progress'],
-  ports: StorePorts,
+  ports: PlaygroundPorts,
 ): ReturnType<typeof loadDraft> {
   const own = await loadDraft(lesson.id, ports)
   const earlier = own.draft === null ? await carryOverDraft(lesson, ports) : null
@@ -58,7 +57,7 @@ export async function openAsLearner(
   loaded: UntrustedLesson,
   authoring: Authoring,
   visit: Visit,
-): Promise<LessonStores> {
+): Promise<PackageStores> {
   if (loaded.problems.length > 0) throw new Error(loaded.problems.slice(0, 3).map(formatProblem).join('\n'))
   const { settings, progress } = visit.app
   const links = await authoring.ports.links()
@@ -66,17 +65,15 @@ export async function openAsLearner(
   // No lesson of a course has this id.
   const lesson: Lesson = { ...given, id: `shared/${given.id.split('/')[1]}~${links.computeFilesDigest(given.start)}` }
   let lock = pickPackageLock(visit.files)
-  const ports: StorePorts = {
+  const ports: PlaygroundPorts = {
     ...authoring.ports,
     readLab: (files) => authoring.ports.readLab({ ...files, ...lock }),
     loadWorld: () => authoring.ports.loadWorld(loaded.worldOf ?? ''),
   }
   await progress.getState().load()
-  const { draft = null, stored = null, problem = '' } = visit.isKept ? await loadWork(lesson, progress, ports) : {}
-  const workspace = createWorkspace(lesson, draft)
-  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
-  const from = { stored, restored: draft !== stored, tab: ports.newId() }
-  const autosave = visit.isKept ? autosaveWorkspace(lesson, workspace, from, ports) : NO_AUTOSAVE
+  const { workspace, autosave } = visit.isKept
+    ? openWork(lesson, await loadWork(lesson, progress, ports), ports)
+    : { workspace: createWorkspace(lesson, null), autosave: NO_AUTOSAVE }
   const files = () => workspace.getState().files
   const own = openOwnRun(
     workspace,
@@ -96,21 +93,19 @@ export async function openAsLearner(
     { workspace, run, files: () => ({ ...files(), ...lock }), starts: false, saveLock },
     ports,
   )
-  return {
-    ...{ lesson, workspace, autosave, run, checks: own.checks.store, ui: own.ui, tryOut: own.tryOut },
-    shared: null,
-    folder: null,
-    ...(own.experiments && { experiments: own.experiments }),
+  const dispose = (): void => {
+    packages.dispose()
+    own.dispose()
+    ports.runtime.release?.()
+  }
+  return createLessonStores({ ...own, ports, dispose }, settings, {
+    kind: 'lesson',
+    lesson,
+    workspace,
+    autosave,
+    tryOut: own.tryOut,
     ...packages.stores,
-    terminal: lazyTerminal(run, workspace, settings, ports, lesson),
-    project: () => ports.projectOf(lesson, { ...files() }),
     share: (options) =>
       buildSharePath(toLinkBaseLesson(lesson), run.getState(), own.ui.getState(), ports, options, lesson),
-    async dispose() {
-      packages.dispose()
-      own.dispose()
-      ports.runtime.release?.()
-      await autosave.dispose()
-    },
-  }
+  })
 }

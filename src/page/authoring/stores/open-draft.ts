@@ -13,15 +13,12 @@ import type { Lesson } from '../../../contract/lesson.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
 import { filesUnder } from '../../../course/lesson/overlay.ts'
 import { toLinkBaseLesson, folderToLesson } from '../../playground/folder/stores/lesson.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
 import { openPackages } from '../../playground/packages/stores/packages.ts'
 import { autosaveWorkspace, loadDraft } from '../../lab/stores/saving/autosave.ts'
 import { toDraftId } from '../../playground/stores/ids.ts'
 import { buildSharePath } from '../../workbench/share/stores/share-link.ts'
 import { SolutionInLink } from '../../lab/stores/share-options.ts'
-import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
 import { canEdit, createWorkspace, type WorkspaceStore } from '../../lab/stores/workspace.ts'
 import { trackAnswers } from './answers.ts'
 import { DRAFT_NOT_FOUND, type Authoring } from './authoring.ts'
@@ -33,6 +30,10 @@ import { Prover } from './prover.ts'
 import { listPublished } from './published.ts'
 import { readDraft, type ParsedDraft } from './read-draft.ts'
 import { showFiles } from './shown-files.ts'
+import type { PlaygroundPorts } from '../../playground/stores/ports.ts'
+import { createLessonStores } from '../../lesson/stores/create-stores.ts'
+import { lazyBreaks } from '../../playground/breaks/stores/lazy-breaks.ts'
+import type { ProjectStores } from '../../playground/stores/types.ts'
 
 export interface DraftState {
   focus: Focus
@@ -42,7 +43,7 @@ export interface DraftState {
 }
 
 /** A draft that is open in the editor. Its `workspace` shows one version of the services; `files` is all of it. */
-export interface OpenDraft extends LessonStores {
+export interface OpenDraft extends ProjectStores {
   id: string
   files: WorkspaceStore
   state: StoreApi<DraftState>
@@ -61,7 +62,7 @@ export interface OpenDraft extends LessonStores {
 const READ_AFTER_MS = 200
 
 /** The table has a sandbox of its own, so the author's needs none that waits for Check. */
-function withoutPreparing(ports: StorePorts): StorePorts {
+function withoutPreparing(ports: PlaygroundPorts): PlaygroundPorts {
   const plain = (runtime: SandboxRuntime): SandboxRuntime => ({ ...runtime, prepareCheck() {} })
   const { runtime, runtimeFor } = ports
   return {
@@ -78,7 +79,7 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
   const arrived = authoring.app.schoolWork?.lessonDrafts?.sync()
   const project = (await storage.read(id)) ?? (await arrived?.then(() => storage.read(id)))
   if (project?.kind !== 'lesson') throw new Error(DRAFT_NOT_FOUND)
-  const ports: StorePorts = {
+  const ports: PlaygroundPorts = {
     ...withoutPreparing(authoring.ports),
     drafts: storage.drafts,
     loadWorld: () => authoring.ports.loadWorld(state.getState().reading.loaded.worldOf ?? ''),
@@ -175,28 +176,38 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
   ]
   proof.begin(reading)
 
-  return {
-    get lesson() {
-      return lessonInView
-    },
+  const dispose = (): void => {
+    isClosed = true
+    for (const stop of [
+      ...stops,
+      cancelReading,
+      proof.dispose,
+      mutations.getState().stop,
+      packages.dispose,
+      own.dispose,
+    ])
+      stop()
+    prover.release()
+    ports.runtime.release?.()
+  }
+  const stores = createLessonStores({ ...own, ports, dispose }, authoring.app.settings, {
+    kind: 'draft',
+    lesson,
     ...{ id, files, state, library, prover, proof: proof.store, mutations, history, write, read },
     autosave: {
       ...autosave,
       // If the storage is full, the editor has said so already.
       yieldToOther: () => history.beforeReplacing(draft()).then(autosave.yieldToOther, autosave.yieldToOther),
     },
-    ...{ workspace, run: own.run.store, checks: own.checks.store, ui: own.ui, breaks: own.breaks },
+    workspace,
+    ...lazyBreaks(workspace, own),
     labFiles: runFiles,
-    shared: null,
-    folder: null,
     playground: {
       card: createStore(() => card),
-      rename: (name) => projects.rename(id, name),
+      rename: (name: string) => projects.rename(id, name),
       shareFiles: () => Promise.reject(new Error('Choose Publish to share a lesson.')),
     },
-    ...(own.experiments && { experiments: own.experiments }),
     ...packages.stores,
-    terminal: lazyTerminal(own.run.store, workspace, authoring.app.settings, ports, lesson),
     project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, runFiles()),
     async share(options = {}) {
       const run = own.run.store.getState()
@@ -204,20 +215,11 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
       const published = listPublished(draft(), library)
       return buildSharePath(toLinkBaseLesson(lesson), run, own.ui.getState(), ports, options, published)
     },
-    async dispose() {
-      isClosed = true
-      for (const stop of [
-        ...stops,
-        cancelReading,
-        proof.dispose,
-        mutations.getState().stop,
-        packages.dispose,
-        own.dispose,
-      ])
-        stop()
-      prover.release()
-      ports.runtime.release?.()
-      await autosave.dispose()
+  })
+  return {
+    ...stores,
+    get lesson() {
+      return lessonInView
     },
   }
 }

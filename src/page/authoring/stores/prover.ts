@@ -3,8 +3,8 @@ import { CheckMemory } from '../../../authoring/incremental-checks.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { getFileText, type FileEdits } from '../../../contract/files.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { ParsedDraft } from './read-draft.ts'
+import type { PlaygroundPorts } from '../../playground/stores/ports.ts'
 
 /** A sandbox that has had nothing to do for this long (ms) gives its memory back. */
 const IDLE_MS = 120_000
@@ -12,13 +12,13 @@ const IDLE_MS = 120_000
 /** Runs a draft's checks in a sandbox of their own, so that the author's lab goes on undisturbed. */
 export class Prover {
   readonly memory = new CheckMemory()
-  readonly #ports: StorePorts
+  readonly #ports: PlaygroundPorts
   readonly #write: (edits: FileEdits) => void
   #sandbox: SandboxRuntime | undefined
   #queue: Promise<unknown> = Promise.resolve()
   #cancelIdle = (): void => {}
 
-  constructor(ports: StorePorts, write: (edits: FileEdits) => void) {
+  constructor(ports: PlaygroundPorts, write: (edits: FileEdits) => void) {
     this.#ports = ports
     this.#write = write
   }

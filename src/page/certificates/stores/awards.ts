@@ -17,9 +17,10 @@ import {
 } from '../../../course/certify/titles-and-skills.ts'
 import type { LessonCard } from '../../shared/stores/contract.ts'
 import { accountFor } from '../../course/stores/lesson-account.ts'
-import type { LessonProgress, StorePorts } from '../../shared/stores/ports.ts'
+import type { LessonProgress } from '../../shared/stores/ports.ts'
 import { isComplete, isPassedBefore } from '../../shared/stores/progress/progress.ts'
 import { isInherited } from '../../shared/stores/progress/split-lesson-passes.ts'
+import type { LabPorts } from '../../lab/stores/ports.ts'
 
 /** A certificate that this course offers, and the lessons that it takes. */
 export interface Award extends Pick<Evidence, 'kind' | 'course' | 'title' | 'skills' | 'covers'> {
@@ -138,7 +139,7 @@ export function buildEvidence(
   { kind, course, title, skills, covers, cards }: Award,
   byLesson: ByLesson,
   { name, site }: Pick<Evidence, 'name' | 'site'>,
-  { versions, now }: Pick<StorePorts, 'versions' | 'now'>,
+  { versions, now }: Pick<LabPorts, 'versions' | 'now'>,
 ): Evidence {
   return withFingerprint({
     format: FORMAT,

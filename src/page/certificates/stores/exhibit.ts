@@ -1,5 +1,4 @@
 import type { LessonInEdition } from '../../../contract/lesson.ts'
-import { getFileText } from '../../../contract/files.ts'
 import { gradedFiles } from '../../../contract/learner-files.ts'
 import { SITTING_FILE, sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
 import { detectVariant } from '../../../contract/lesson-variants.ts'
@@ -9,8 +8,8 @@ import { getDeployTarget } from '../../../course/sitting/action-text.ts'
 import { isSitting, type Plan } from '../../../course/sitting/plan.ts'
 import { redrawSitting } from '../../../course/sitting/redraw.ts'
 import { getDeployedEdits, findSittingFlaw, withScript } from '../../../course/sitting/rules.ts'
-import { applyEdits, type Files, type Lesson, type TimedCommand } from '../../shared/stores/contract.ts'
-import type { StorePorts, VerifierPorts } from '../../shared/stores/ports.ts'
+import { applyEdits, getFileText, type Files, type Lesson, type TimedCommand } from '../../shared/stores/contract.ts'
+import type { VerifierPorts, LabPorts } from '../../lab/stores/ports.ts'
 import { listDeployments } from '../../sittings/stores/deployments.ts'
 import type { Deployment } from '../../sittings/stores/state.ts'
 import type { Finding } from './claims.ts'
@@ -38,7 +37,7 @@ export type Exhibit = {
   | { kind: 'flawed'; finding: Finding }
 )
 
-export type ExhibitPorts = Pick<StorePorts, 'links' | 'earlierEditions'> & {
+export type ExhibitPorts = Pick<LabPorts, 'links' | 'earlierEditions'> & {
   verifier: Pick<VerifierPorts, 'loadLesson'>
 }
 

@@ -1,9 +1,11 @@
 import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
 import type { Glossary, LessonCard } from '../../shared/stores/contract.ts'
-import type { LessonProgress, StorePorts } from '../../shared/stores/ports.ts'
+import type { LessonProgress } from '../../shared/stores/ports.ts'
 import { listAwards, buildEvidence, toWorkEvidence, type Award } from './awards.ts'
 import { loadExhibit } from './exhibit.ts'
 import { openVerification, type Verification } from './verification.ts'
+import type { LabPorts } from '../../lab/stores/ports.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
 
 /** Makes and verifies this course's certificates of self-study. */
 export interface Certificates {
@@ -25,7 +27,12 @@ interface Course {
   loadGlossary?(): Promise<Glossary>
 }
 
-export async function openCertificates(course: Course, { verifier, ...others }: StorePorts): Promise<Certificates> {
+export interface CertificateApp extends AppStores {
+  /** Makes and verifies certificates of self-study. Loaded when first used. */
+  certificates(): Promise<Certificates>
+}
+
+export async function openCertificates(course: Course, { verifier, ...others }: LabPorts): Promise<Certificates> {
   if (verifier === undefined) throw new Error('This page has no certificates.')
   const ports = { ...others, verifier }
   const cards = ports.school?.course?.ofSite ?? course.cards

@@ -9,10 +9,10 @@ import { plural } from '../../../lib/plural.ts'
 import { summariseChecks } from '../../shared/stores/progress/check-summary.ts'
 import { createChecks, type ChecksPorts } from '../../lab/stores/checks.ts'
 import { portsOfEdition } from '../../lab/stores/edition-ports.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { readValidLab } from '../../lab/stores/run/request.ts'
 import type { Finding } from './claims.ts'
 import type { Exhibit } from './exhibit.ts'
+import type { LabPorts } from '../../lab/stores/ports.ts'
 
 /** What this browser found for one lesson. `lines`: its checks, or the skills of a sitting. */
 export interface RegradeResult extends Finding {
@@ -35,7 +35,7 @@ export function estimateRegradeSeconds(exhibit: Exhibit): number {
   return SECONDS.sitting + (SECONDS.minute * computeSittingEnd(exhibit.record.handedIn!)) / MINUTE
 }
 
-type RegradePorts = ChecksPorts & Pick<StorePorts, 'runWorld'>
+type RegradePorts = ChecksPorts & Pick<LabPorts, 'runWorld'>
 
 /**
  * [A16] Grades the work by its edition, and compares the result with the claim. [G81] Work that fits several editions

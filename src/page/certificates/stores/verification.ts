@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Evidence, Work } from '../../../course/certify/self-study/evidence.ts'
 import type { ChecksPorts } from '../../lab/stores/checks.ts'
-import type { StorePorts, VerifierPorts } from '../../shared/stores/ports.ts'
 import type { Award } from './awards.ts'
 import { findClaimMismatch, type Finding, type Names, type Outcome } from './claims.ts'
 import { loadExhibit, type Exhibit, type ExhibitPorts } from './exhibit.ts'
 import { regrade, estimateRegradeSeconds, type RegradeResult } from './regrade.ts'
+import type { VerifierPorts, LabPorts } from '../../lab/stores/ports.ts'
 
 /** One lesson of a certificate. `exhibit` is null if this site has no such lesson, and `result` until it is graded. */
 export interface Row {
@@ -33,7 +33,7 @@ export type Verification = StoreApi<VerificationState>
 /** There is no storage among these, so verifying cannot touch the visitor's own progress. */
 export type VerificationPorts = Omit<ChecksPorts, 'runtime'> &
   ExhibitPorts &
-  Pick<StorePorts, 'versions' | 'runWorld' | 'now'> & { verifier: VerifierPorts }
+  Pick<LabPorts, 'versions' | 'runWorld' | 'now'> & { verifier: VerifierPorts }
 
 const NO_SUCH_LESSON: RegradeResult = { outcome: 'unrepeated', reason: 'This site has no such lesson.', lines: [] }
 

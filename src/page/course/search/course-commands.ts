@@ -1,12 +1,12 @@
-import type { AppStores } from '../../shell/stores/stores.ts'
-import type { LessonStores } from '../../lab/index.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
 import { groupByPart } from '../lesson-position.ts'
 import { findPositionOnPath } from '../next-lesson.ts'
 import { getPathName } from '../path-name.ts'
 import type { Command, PageActions } from '../../shared/command.ts'
+import type { Lesson } from '../../../contract/lesson.ts'
 
 /** Commands that open the lessons before and after this one. */
-export function courseCommands(app: AppStores, { lesson }: LessonStores, page: PageActions): Command[] {
+export function courseCommands(app: AppStores, { lesson }: { lesson: Lesson }, page: PageActions): Command[] {
   const name = getPathName(app.cards, app.settings.getState())
   const place = findPositionOnPath(app.cards, lesson.id, app.progress.getState().byLesson, name)
   if (place === null) return []

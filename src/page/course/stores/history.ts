@@ -1,6 +1,22 @@
 import type { LessonProgress } from '../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../shared/stores/progress/progress.ts'
 
+/** Whether the lesson still has this question. */
+export type IsAsked = (question: Item) => Promise<boolean>
+
+export interface Plan {
+  /** What fits into the rest of today's minutes, in order. */
+  today: Item[]
+  /** What is due or new beyond that. */
+  more: Item[]
+  /** How many of those are due. They come first. */
+  postponed: number
+  /** How many items the learner has reviewed today. */
+  done: number
+  /** When the next of the others is due, in ms since 1970; null if there are none. */
+  next: number | null
+}
+
 /** How it went. `missed`: a question got a wrong answer in its lesson, or code was too short for a challenge. The others are FSRS's ratings. */
 const GRADES = ['missed', 'again', 'hard', 'good', 'easy'] as const
 export type Grade = (typeof GRADES)[number]

@@ -4,7 +4,7 @@ import { lastBackupText, useDownloadBackup, useReminder } from './use-backup.ts'
 import styles from './Backup.module.css'
 
 /** [K17] A quiet line on how safe the learner's projects are. */
-export function BackupLine() {
+export default function BackupLine() {
   const reminder = useReminder()
   const download = useDownloadBackup()
   const [problem, setProblem] = useState('')

@@ -5,6 +5,7 @@ import { Button } from '../../design/Button.tsx'
 import { backupText } from './backup-text.ts'
 import { restoredText } from './restored-text.ts'
 import { lastBackupText, useDownloadBackup, useReminder } from './use-backup.ts'
+import type { BackupApp } from './stores/reminder.ts'
 import styles from './Backup.module.css'
 
 const REFUSED =
@@ -12,7 +13,7 @@ const REFUSED =
 
 /** [K17] Says how safe the learner's work is, and downloads or restores a backup. */
 export function BackupSection() {
-  const { cards, platform, schoolWork, loadProgress } = useAppStores()
+  const { cards, platform, schoolWork, loadProgress } = useAppStores<BackupApp>()
   const reminder = useReminder()
   const download = useDownloadBackup()
   const input = useRef<HTMLInputElement>(null)

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
-import type { ReminderState } from './stores/reminder.ts'
+import type { ReminderState, BackupApp } from './stores/reminder.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
 import { saveAs } from '../../design/save-as.ts'
 import { MAX_BACKUP_MB } from './backup-text.ts'
 
 /** Returns the state of the browser's storage and of the backups; null until it is known. */
 export function useReminder(): ReminderState | null {
-  const { reminder } = useAppStores()
+  const { reminder } = useAppStores<BackupApp>()
   const [state, setState] = useState<ReminderState | null>(null)
   useEffect(() => {
     const following = reminder().then(
@@ -33,7 +33,7 @@ export function useReminder(): ReminderState | null {
 
 /** Returns a function that downloads a backup. It resolves to what went wrong, or to '' if the backup is complete. */
 export function useDownloadBackup(): () => Promise<string> {
-  const { saveProgress, reminder } = useAppStores()
+  const { saveProgress, reminder } = useAppStores<BackupApp>()
   return async () => {
     try {
       let problem = ''

@@ -1,19 +1,20 @@
 import { useEffect } from 'react'
-import { HOSTED_LESSON_ID } from '../../shared/stores/reserved-lesson-ids.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
 import { useLessonStores } from '../../lab/index.ts'
+import type { BackupApp } from './stores/reminder.ts'
+import type { ProjectStores } from '../../playground/stores/types.ts'
 
 /** A project that is younger than this (ms) was created for this visit. */
 const NEW_FOR = 60_000
 
 /** [K16] Tells the reminder whenever the learner changes something that only this browser has. */
 export function useNoteWork(): void {
-  const { reminder, progress, platform, schoolWork } = useAppStores()
-  const { lesson, workspace, shared, folder, playground, sitting } = useLessonStores()
+  const { reminder, progress, platform, schoolWork } = useAppStores<BackupApp>()
+  const { kind, workspace, playground } = useLessonStores<ProjectStores>()
   useEffect(() => {
     // A learning platform or a school stores the work on lessons, and its own bar says what it lacks.
-    const isOnPlatform = (platform ?? schoolWork) !== undefined && playground === undefined && sitting === undefined
-    if (isOnPlatform || shared !== null || folder !== null || lesson.id === HOSTED_LESSON_ID) return
+    const isOnPlatform = (platform ?? schoolWork) !== undefined && kind === 'lesson'
+    if (isOnPlatform || kind === 'link' || kind === 'folder' || kind === 'host') return
     const note = () =>
       void reminder().then(
         (store) => store?.getState().noteWork(),
@@ -27,5 +28,5 @@ export function useNoteWork(): void {
     return () => {
       for (const stop of stops) stop()
     }
-  }, [reminder, progress, platform, schoolWork, lesson, workspace, shared, folder, playground, sitting])
+  }, [reminder, progress, platform, schoolWork, kind, workspace, playground])
 }

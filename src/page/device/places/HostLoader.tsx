@@ -4,10 +4,11 @@ import { InlineCode } from '../../design/InlineCode.tsx'
 import { Button } from '../../design/Button.tsx'
 import { Message } from '../../shared/Message.tsx'
 import { Opened } from '../../workbench/Opened.tsx'
+import type { HostApp } from './stores/hosted-lab.ts'
 
 /** Shows the lab that a host on this machine runs from its own folder. */
 export function HostLoader() {
-  const { host, openHosted } = useAppStores()
+  const { host, openHosted } = useAppStores<HostApp>()
   if (openHosted === null) {
     return (
       <Message title="This page has no host" icon={<ServerOff />}>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { SelfTest } from './stores/self-test.ts'
+import type { SelfTest, SelfTestApp } from './stores/self-test.ts'
 import { CourseHeader } from '../../course/CourseHeader.tsx'
 import { Button, NOT_LOADED } from '../../design/index.ts'
 import { useTitle } from '../../shared/use-title.ts'
@@ -12,7 +12,7 @@ import { Steps } from './Steps.tsx'
 /** [W11] Tests this browser and this site, step by step. */
 export default function SelfTestPage() {
   useTitle('Self-test')
-  const { selfTest } = useAppStores()
+  const { selfTest } = useAppStores<SelfTestApp>()
   const [test, setTest] = useState<SelfTest | 'not loaded' | null>(null)
   useEffect(() => {
     const opening = selfTest?.()

@@ -42,7 +42,7 @@ export function usePython(editor: EditorHandle | null): void {
     // A sitting is mostly spent on dashboards and mails, and a cluster on manifests. Their labs need the memory.
     const hasCluster = () => stores.run.getState().lab?.cluster !== undefined
     const timer = setTimeout(() => {
-      if (stores.sitting === undefined && !hasCluster() && !isLowMemoryMode()) load()
+      if (stores.kind !== 'sitting' && !hasCluster() && !isLowMemoryMode()) load()
     }, READING_MS)
     const forget = editor.whenApproached(() => {
       if (!hasCluster() || stores.workspace.getState().active.endsWith('.py')) load()

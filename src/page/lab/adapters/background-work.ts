@@ -1,4 +1,4 @@
-import type { BackgroundWork } from '../../shared/stores/ports.ts'
+import type { BackgroundWork } from '../stores/ports.ts'
 
 /** Only Chromium has the Battery Status API. */
 interface Battery extends EventTarget {

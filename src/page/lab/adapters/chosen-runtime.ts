@@ -1,6 +1,6 @@
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
 import { RuntimeUnavailable } from '../../../contract/runtime-unavailable.ts'
-import type { Fallback } from '../../shared/stores/ports.ts'
+import type { Fallback } from '../stores/ports.ts'
 import type { RuntimeChoice } from '../stores/runtime-choice.ts'
 
 /**

@@ -1,30 +1,20 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { buildExplainOption } from '../../../contract/explain-option.ts'
 import { buildStarterFiles } from '../../../contract/milestones.ts'
-import type { CheckOrder } from '../../../contract/grade.ts'
+import type { CheckOrder, CheckRequest, CheckResult, PlannedCheck, Verdict } from '../../../contract/grade.ts'
 import type { Location } from '../../../contract/location.ts'
 import type { OutsideWorld } from '../../../contract/outside-world.ts'
 import type { Preparation } from '../../../contract/runtime.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import {
-  gradedFiles,
-  gradedLab,
-  type CheckRequest,
-  type CheckResult,
-  type Lab,
-  type LabEvent,
-  type Lesson,
-  type PlannedCheck,
-  type Verdict,
-} from '../../shared/stores/contract.ts'
+import { gradedFiles, gradedLab, type Lab, type LabEvent, type Lesson } from '../../shared/stores/contract.ts'
 import { orderChecks } from './check-order.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { readValidLab, buildGradedRun } from './run/request.ts'
 import { toUnreachableFailure, type Failure } from './run/failures.ts'
 import type { PointOfNoReturnSearch, PointsOfNoReturn } from './points-of-no-return.ts'
 import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
 import { isMachineFailure } from '../../../contract/machine-failure.ts'
+import type { LabPorts } from './ports.ts'
 
 /** [U70] A coding step, with the names of its checks. */
 interface CheckedStep {
@@ -109,7 +99,7 @@ export interface ChecksControl {
   dispose(): void
 }
 
-export type ChecksPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId' | 'timers'>
+export type ChecksPorts = Pick<LabPorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId' | 'timers'>
 
 /** How long (ms) typing has to pause before the next check is prepared. */
 const PREPARE_AFTER_MS = 1000
@@ -311,3 +301,12 @@ const failed = (detail: string): Partial<ChecksState> => ({
     help: `${isMachineFailure(detail) ? '' : 'If your service does not start, press Run and read its log first. '}Nothing was counted against you.`,
   },
 })
+
+/** Every check has passed on the files as they are now. */
+export const hasPassed = ({
+  status,
+  stale,
+  results,
+  step,
+}: Pick<ChecksState, 'status' | 'stale' | 'results'> & Partial<ChecksState>): boolean =>
+  status === 'done' && !stale && !step && results.length > 0 && results.every(({ outcome }) => outcome === 'passed')

@@ -1,6 +1,7 @@
 import { computeFileEdits, type Lesson, type Verdict } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
-import type { LessonProgress, PassedWork, StorePorts } from '../../shared/stores/ports.ts'
+import type { LessonProgress, PassedWork } from '../../shared/stores/ports.ts'
+import type { LabPorts } from './ports.ts'
 
 const hasSolution = ({ solution }: Lesson, files: ProjectFiles): boolean =>
   Object.keys(solution).length > 0 && Object.keys(computeFileEdits(files, { ...files, ...solution })).length === 0
@@ -21,7 +22,7 @@ export async function capturePassedWork(
   lesson: Lesson,
   files: ProjectFiles,
   { results }: Verdict,
-  ports: Pick<StorePorts, 'links'>,
+  ports: Pick<LabPorts, 'links'>,
 ): Promise<PassedWork> {
   const { computeFilesDigest, sandbox } = await ports.links()
   const checks = results.map(({ id, title, seed, points, hash }) => ({ id, title, seed, points, hash }))

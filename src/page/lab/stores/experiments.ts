@@ -3,7 +3,7 @@ import type { ExperimentChange, ExperimentVerdict } from '../../../contract/chao
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { getFileText } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
-import type { ExperimentTools } from '../../shared/stores/ports.ts'
+import type { ExperimentTools } from './ports.ts'
 import { isLive, type RunStore } from './run/state.ts'
 import type { WorkspaceStore } from './workspace.ts'
 

@@ -1,7 +1,6 @@
-import { getFileText } from '../../../contract/files.ts'
 import type { SourceLine } from '../../../contract/process.ts'
 import { logKey } from './checks.ts'
-import type { LabEvent } from '../../shared/stores/contract.ts'
+import { getFileText, type LabEvent } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
 import { onChange } from './follow-runs.ts'
 import type { LessonStores } from './lesson-stores.ts'

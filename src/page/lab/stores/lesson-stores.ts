@@ -1,52 +1,41 @@
 import type { StoreApi } from 'zustand/vanilla'
-import type { BreaksStore } from '../../playground/breaks/stores/state.ts'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import type { FileContent, Files, LeftOut, Lesson, RunLink } from '../../shared/stores/contract.ts'
-import type { StartingPoints } from '../../lesson/stores/milestones.ts'
-import type { PackagesStore } from '../../playground/packages/stores/packages.ts'
 import type { Autosave } from './saving/autosave.ts'
-import type { OpenProject } from '../../playground/stores/types.ts'
 import type { ReplayStatus } from './replay.ts'
 import type { RunStore } from './run/state.ts'
 import type { ShareOptions } from './share-options.ts'
-import type { SittingStore } from '../../sittings/stores/state.ts'
-import type { TerminalStore } from '../../panels/terminal/stores/terminal.ts'
+import type { TerminalStore } from './terminal-state.ts'
 import type { TrialRunner } from './trial-run.ts'
 import type { UiStore } from './ui.ts'
-import type { VersionsStore } from '../../workbench/versions/stores/versions.ts'
 import type { WorkspaceStore } from './workspace.ts'
 
-/** Everything that exists while a lesson is open. */
+/**
+ * Everything that exists while a lesson is open, or anything else that has a lab. A feature extends this with its own
+ * stores, and `createLessonStores` puts them together.
+ */
 export interface LessonStores {
+  /** `link`: somebody else's run or project. `host`: the lab of `faultline host`. `draft`: an author's lesson. */
+  kind: 'lesson' | 'link' | 'sitting' | 'project' | 'folder' | 'host' | 'draft'
   lesson: Lesson
   workspace: WorkspaceStore
   autosave: Autosave
   run: RunStore
   checks: ChecksStore
   ui: UiStore
-  /** Only during and after a drill or an exam. */
-  sitting?: SittingStore
-  /** Only in the learner's own work on a milestone that continues another. */
-  beginnings?: StartingPoints
   /** Only available in the learner's own work on a lesson. */
   tryOut?: TrialRunner
-  /** The files of each Check. Only in the learner's own work on a lesson. Loaded when first used. */
-  versions?: () => Promise<VersionsStore>
   /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
-  experiments?: () => Promise<ExperimentsStore>
-  /** "Find what breaks". Only in a project of the learner's own. Loaded when first used; the same promise from then on. */
-  breaks?: () => Promise<BreaksStore>
+  experiments?: (() => Promise<ExperimentsStore>) | undefined
+  /** Adds a first check. Only in a project of the learner's own. */
+  addCheck?(): Promise<void>
   /** Loaded when first used; the same object from then on. */
   terminal(): Promise<TerminalStore>
   /** The shared run that the page shows; null in the learner's own work. */
   shared: SharedRunView | null
   /** The folder that contains these files; null in a lesson. */
   folder: OpenFolder | null
-  /** Only in a project of the playground. */
-  playground?: OpenProject
-  /** Only in a project, a folder, or a link to either. */
-  packages?: PackagesStore
   /** The workspace as a project for the learner's own machine, by path. */
   project(): Promise<Files>
   /** The files that the lab gets, where they are not simply those of the workspace. */
@@ -104,5 +93,5 @@ export const publishedOf = ({ lesson, published = lesson }: Pick<LessonStores, '
   published
 
 /** Whether the files are a project of the learner's own, in a folder or in the playground, and not a lesson's. */
-export const isOwnProject = ({ folder, playground }: Pick<LessonStores, 'folder' | 'playground'>): boolean =>
-  folder !== null || playground !== undefined
+export const isOwnProject = ({ kind }: Pick<LessonStores, 'kind'>): boolean =>
+  kind === 'project' || kind === 'folder' || kind === 'draft'

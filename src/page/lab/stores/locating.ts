@@ -2,8 +2,8 @@ import { getHelpLimit, includesStep } from '../../../contract/help.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { ChecksStore, Locating } from './checks.ts'
 import type { Lesson } from '../../shared/stores/contract.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { UiStore } from './ui.ts'
+import type { LabPorts } from './ports.ts'
 
 export interface LocatingInputs {
   lesson: Lesson
@@ -21,7 +21,7 @@ export interface LocatingInputs {
  */
 export function startLocating(
   inputs: LocatingInputs,
-  ports: Pick<StorePorts, 'runtime' | 'loadWorld' | 'locate'>,
+  ports: Pick<LabPorts, 'runtime' | 'loadWorld' | 'locate'>,
   closed: AbortSignal,
 ): void {
   const { lesson, isProject, checks, ui } = inputs

@@ -2,7 +2,6 @@ import { getHelpLimit } from '../../../contract/help.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { buildStarterFiles } from '../../../contract/milestones.ts'
 import type { Preparation } from '../../../contract/runtime.ts'
-import type { BreaksStore } from '../../playground/breaks/stores/state.ts'
 import { hasFailed } from '../../shared/stores/progress/check-summary.ts'
 import { createChecks, type ChecksControl, type ChecksInputs, type ChecksState } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
@@ -10,7 +9,6 @@ import { computeFileEdits } from '../../shared/stores/files.ts'
 import { followRuns, onChange } from './follow-runs.ts'
 import { isStarting, type RunStore } from './run/state.ts'
 import { pastMoment } from './run/time-travel.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import type { TrialRunner } from './trial-run.ts'
 import { resolveRuntimeChoice } from './runtime-choice.ts'
@@ -19,9 +17,13 @@ import type { SettingsStore } from '../../shared/stores/settings.ts'
 import { createUi, type UiStore } from './ui.ts'
 import type { Loss, WorkspaceStore } from './workspace.ts'
 import { collectBreakpoints, followBreakpoints } from './breakpoints.ts'
+import type { LabPorts } from './ports.ts'
 
-interface OwnRun extends Pick<LessonStores, 'experiments'> {
-  breaks: NonNullable<LessonStores['breaks']>
+export interface OwnRun<Ports> extends Pick<LessonStores, 'experiments'> {
+  inputs: ChecksInputs
+  /** They lead to the place where the learner has chosen to run labs. */
+  ports: Ports
+  closed: AbortSignal
   run: RunControl
   checks: ChecksControl
   ui: UiStore
@@ -38,12 +40,12 @@ interface OwnRunInputs extends ChecksInputs {
  * Creates the run, the checks and the view for files that the learner edits. The learner chooses where they run. Edits
  * reach both the run and the checks.
  */
-export function openOwnRun(
+export function openOwnRun<Ports extends LabPorts>(
   workspace: WorkspaceStore,
   inputs: OwnRunInputs,
   settings: SettingsStore,
-  ports: StorePorts,
-): OwnRun {
+  ports: Ports,
+): OwnRun<Ports> {
   const { lesson, files } = inputs
   /** After a place was unavailable, it is not tried again until the learner chooses a place. */
   const place = () =>
@@ -76,7 +78,6 @@ export function openOwnRun(
   const checks: ChecksControl = createChecks({ ...inputs, preparation }, own)
   const ui = createUi()
   const closing = new AbortController()
-  let breaks: Promise<BreaksStore> | undefined
   const locate = async (): Promise<void> => {
     const { locatesIn } = inputs
     if (!locatesIn || !ports.locate || !canLocate(lesson, locatesIn, checks.store.getState())) return
@@ -128,16 +129,13 @@ export function openOwnRun(
     ),
   ]
   return {
+    inputs,
+    ports: own,
+    closed: closing.signal,
     run,
     checks,
     ui,
-    ...(ports.experiments === undefined
-      ? {}
-      : { experiments: laterExperiments(workspace, run.store, ports.experiments) }),
-    breaks: () =>
-      (breaks ??= import('../../playground/breaks/stores/breaks.ts').then(({ createBreaks }) =>
-        createBreaks({ ...inputs, workspace, run, ui, closed: closing.signal }, own),
-      )),
+    experiments: ports.experiments && laterExperiments(workspace, run.store, ports.experiments),
     tryOut: async (trial) => (await import('./trial-run.ts')).tryOut(trial, lesson, files(), own),
     dispose() {
       for (const stop of unsubscribe) stop()
@@ -166,7 +164,7 @@ function canLocate(
 function laterExperiments(
   workspace: WorkspaceStore,
   run: RunStore,
-  load: NonNullable<StorePorts['experiments']>,
+  load: NonNullable<LabPorts['experiments']>,
 ): () => Promise<ExperimentsStore> {
   let opening: Promise<ExperimentsStore> | null = null
   const open = async (): Promise<ExperimentsStore> => {

@@ -1,8 +1,8 @@
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { withCrashLines } from '../../../views/reducers/point-of-no-return.ts'
 import type { CheckRequest, CheckResult, PointOfNoReturn } from '../../shared/stores/contract.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { toUnreachableFailure } from './run/failures.ts'
+import type { LabPorts } from './ports.ts'
 
 /** The search for the point of no return of one failed check. */
 export type PointOfNoReturnSearch =
@@ -25,7 +25,7 @@ export interface PointsOfNoReturn {
 
 /** `tell` reports the state of one check's search; null if there is none. */
 export function createPointsOfNoReturn(
-  ports: Pick<StorePorts, 'runtime' | 'loadWorld'>,
+  ports: Pick<LabPorts, 'runtime' | 'loadWorld'>,
   tell: (check: Check, search: PointOfNoReturnSearch | null) => void,
 ): PointsOfNoReturn {
   const searches = new Map<string, AbortController>()

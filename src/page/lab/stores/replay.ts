@@ -1,5 +1,5 @@
 import { PANELS, type LabEvent, type LinkMoment, type RunLink } from '../../shared/stores/contract.ts'
-import type { RunLinks } from '../../shared/stores/ports.ts'
+import type { RunLinks } from './ports.ts'
 import type { RunState, RunStore } from './run/state.ts'
 import type { UiStore } from './ui.ts'
 

@@ -1,9 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { DebugTarget, LineVisit } from '../../../contract/debug-target.ts'
 import type { HelpStep } from '../../../contract/help.ts'
-import type { SavedRequest } from '../../../contract/lesson.ts'
 import type { Layout } from '../../../contract/workbench.ts'
-import type { LabEvent, Ns, PanelId, RunLink } from '../../shared/stores/contract.ts'
+import type { LabEvent, Ns, PanelId, RunLink, SavedRequest } from '../../shared/stores/contract.ts'
 import type { AbandonedRun } from './run/abandoned-run.ts'
 import type { SourceLine } from '../../../contract/process.ts'
 

@@ -1,7 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { FileContent, FileEdits, Lesson } from '../../shared/stores/contract.ts'
+import { applyEdits, type FileContent, type FileEdits, type Lesson } from '../../shared/stores/contract.ts'
 import {
-  applyEdits,
   computeFileEdits,
   isSameContent,
   isWithin,

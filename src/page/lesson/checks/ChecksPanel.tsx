@@ -31,7 +31,7 @@ import { findStepFrontier } from '../../lab/stores/step-results.ts'
 export function ChecksPanel() {
   const lesson = useLesson()
   const stores = useLessonStores()
-  const { checks, breaks } = stores
+  const { checks, addCheck } = stores
   const isOwn = isOwnProject(stores)
   const hasChecks = useCheckCount() > 0
   const { status, results, expected, planned, failure, stale, putBack, verdict, step } = useChecks((state) => state)
@@ -53,14 +53,13 @@ export function ChecksPanel() {
       {title}
     </Button>
   )
-  if (breaks !== undefined && !hasChecks && status !== 'running') {
-    const write = async () => (await breaks()).getState().newCheck()
+  if (addCheck !== undefined && !hasChecks && status !== 'running') {
     return (
       <EmptyState
         icon={<ListChecks />}
         title="No checks yet"
         action={
-          <Button variant="primary" size="sm" onPress={() => void write()}>
+          <Button variant="primary" size="sm" onPress={() => void addCheck()}>
             Write the first check
           </Button>
         }

@@ -1,14 +1,16 @@
 import { canEdit, useChecks, useLessonStores, useWorkspace } from '../../lab/index.ts'
-import { isComplete, hasPassed } from '../../shared/stores/progress/progress.ts'
+import { isComplete } from '../../shared/stores/progress/progress.ts'
+import { hasPassed } from '../../lab/stores/checks.ts'
 import { passedEarlier } from '../stores/passed-earlier.ts'
 import { useProgress } from '../../shared/hooks.tsx'
 import { Button } from '../../design/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
+import type { VersionedStores } from '../../workbench/versions/stores/versions.ts'
 import styles from './VersionButtons.module.css'
 
 /** [U59] Leads to the versions that Check has kept, once there can be any. */
 export function VersionButtons() {
-  const { lesson, versions } = useLessonStores()
+  const { lesson, versions } = useLessonStores<VersionedStores>()
   const command = useCommand()
   const progress = useProgress(({ byLesson }) => byLesson[lesson.id])
   const isPassing = useChecks(hasPassed)

@@ -1,6 +1,5 @@
 import { failureText } from '../../../contract/failure-text.ts'
-import type { LabEvent, Lesson } from '../../shared/stores/contract.ts'
-import { isSameContent, getFileText, type Files } from '../../../contract/files.ts'
+import { isSameContent, getFileText, type LabEvent, type Lesson, type Files } from '../../shared/stores/contract.ts'
 import type { CheckSummary } from '../../shared/stores/progress/check-summary.ts'
 import { clockText, describeEvent } from '../../../views/reducers/index.ts'
 import { truncateAtLine, toCodeFence } from './excerpt.ts'

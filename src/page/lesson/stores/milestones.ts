@@ -7,9 +7,10 @@ import type { ProjectFiles } from '../../shared/stores/files.ts'
 import { loadDraft } from '../../lab/stores/saving/autosave.ts'
 import { keepDesign } from '../../lab/stores/saving/keep-design.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { TrialRunner } from '../../lab/stores/trial-run.ts'
 import type { WorkspaceState } from '../../lab/stores/workspace.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
+import type { VersionedStores } from '../../workbench/versions/stores/versions.ts'
 
 /** Files with which a learner can begin a milestone. */
 export interface StartingPoint {
@@ -27,9 +28,14 @@ export interface StartingPoints {
   model: StartingPoint | null
 }
 
-interface Sources extends Pick<StorePorts, 'drafts' | 'journal'> {
+interface Sources extends Pick<BasePorts, 'drafts' | 'journal'> {
   /** Resolves to null for a lesson that the course leaves out. */
   loadLesson(id: string): Promise<Lesson | null>
+}
+
+export interface MilestoneStores extends VersionedStores {
+  /** Only in the learner's own work on a milestone that continues another. */
+  beginnings?: StartingPoints
 }
 
 export const areFilesEqual = (some: ProjectFiles, others: ProjectFiles): boolean =>

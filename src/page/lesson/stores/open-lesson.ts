@@ -1,18 +1,18 @@
 import { capturePassedWork, isCopyOfSolution, isTryingSolution } from '../../lab/stores/completed-work.ts'
 import type { Lesson, LessonCard, Verdict } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
-import { autosaveWorkspace, loadDraft } from '../../lab/stores/saving/autosave.ts'
+import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
 import { keepDesign } from '../../lab/stores/saving/keep-design.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../shared/stores/progress/progress.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
-import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
 import { keepReplaced } from '../../workbench/versions/stores/keep-replaced.ts'
 import type { VersionsStore } from '../../workbench/versions/stores/versions.ts'
-import { computeLoss, createWorkspace, getInitialContent } from '../../lab/stores/workspace.ts'
+import { computeLoss, getInitialContent } from '../../lab/stores/workspace.ts'
+import type { LessonPorts } from './ports.ts'
+import { createLessonStores } from './create-stores.ts'
+import type { MilestoneStores } from './milestones.ts'
 
 interface Lessons {
   cards: readonly LessonCard[]
@@ -20,7 +20,7 @@ interface Lessons {
 }
 
 /** Lets the learner undo the replacement in the lesson, like any other loss. */
-export function withReplaced(stores: LessonStores, replaced: Map<string, Draft>): LessonStores {
+export function withReplaced(stores: MilestoneStores, replaced: Map<string, Draft>): MilestoneStores {
   const { lesson, workspace } = stores
   const former = replaced.get(lesson.id)
   replaced.delete(lesson.id)
@@ -32,7 +32,7 @@ export function withReplaced(stores: LessonStores, replaced: Map<string, Draft>)
 }
 
 /** A milestone of a project begins with the files of an earlier one. */
-async function carriedOver(lesson: Lesson, draft: Draft | null, course: Lessons, { drafts, journal }: StorePorts) {
+async function carriedOver(lesson: Lesson, draft: Draft | null, course: Lessons, { drafts, journal }: LessonPorts) {
   if (!lesson.milestone?.earlier.length) return { opened: draft }
   const { findStartingPoints, draftToOpen } = await import('./milestones.ts')
   const loadLesson = async (id: string) => (course.cards.some((card) => card.id === id) ? course.loadLesson(id) : null)
@@ -51,18 +51,11 @@ export async function openLesson(
   course: Lessons,
   settings: SettingsStore,
   progress: ProgressStore,
-  ports: StorePorts,
-): Promise<LessonStores> {
-  const { draft, stored, problem } = await loadDraft(lesson.id, ports)
-  const { beginnings, opened } = await carriedOver(lesson, keepDesign(lesson, draft), course, ports)
-  const workspace = createWorkspace(lesson, opened)
-  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
-  const autosave = autosaveWorkspace(
-    lesson,
-    workspace,
-    { stored, restored: draft !== stored, tab: ports.newId() },
-    ports,
-  )
+  ports: LessonPorts,
+): Promise<MilestoneStores> {
+  const loaded = await loadDraft(lesson.id, ports)
+  const { beginnings, opened } = await carriedOver(lesson, keepDesign(lesson, loaded.draft), course, ports)
+  const { workspace, autosave } = openWork(lesson, loaded, ports, opened)
   const files = () => workspace.getState().files
   const onVerdict = (verdict: Verdict, checked: ProjectFiles) => {
     if (isCopyOfSolution(lesson, checked)) void progress.getState().noteSolutionUsed(lesson.id)
@@ -101,21 +94,14 @@ export async function openLesson(
   if (controls === null) setControls(lastLesson === '' && isFirstLesson(course.cards, lesson.id) ? 'gradual' : 'usual')
   setLastLesson(lesson.id)
 
-  return {
+  return createLessonStores({ ...own, ports }, settings, {
+    kind: 'lesson',
     lesson,
     workspace,
     autosave,
-    run,
-    checks: own.checks.store,
-    ui: own.ui,
-    shared: null,
-    folder: null,
     ...(beginnings ? { beginnings } : {}),
     tryOut: own.tryOut,
     versions,
-    ...(own.experiments ? { experiments: own.experiments } : {}),
-    terminal: lazyTerminal(run, workspace, settings, ports, lesson),
-    project: () => ports.projectOf(lesson, { ...files() }),
     async share(options) {
       const [state, view] = [run.getState(), own.ui.getState()]
       // The log keeps growing while the code loads.
@@ -128,9 +114,5 @@ export async function openLesson(
         options,
       )
     },
-    async dispose() {
-      own.dispose()
-      await autosave.dispose()
-    },
-  }
+  })
 }

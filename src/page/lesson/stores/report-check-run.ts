@@ -3,14 +3,14 @@ import { CHECK_RUN_LIMITS, type CheckRun, type FailedCheck } from '../../../cont
 import { summariseChecks } from '../../shared/stores/progress/check-summary.ts'
 import type { CheckResult, Lesson, Verdict } from '../../shared/stores/contract.ts'
 import { computeFileEdits, type ProjectFiles } from '../../shared/stores/files.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { getCurrentClass, SchoolError, type SchoolClient } from '../../shared/stores/school/client.ts'
+import type { LabPorts } from '../../lab/stores/ports.ts'
 
 /** [SC22] Tells the staff of the learner's present class about a run of Check. Rejects if they could not be told. */
 export async function reportCheckRun(
   school: SchoolClient,
   { lesson, verdict, files }: { lesson: Lesson; verdict: Verdict; files: ProjectFiles },
-  ports: Pick<StorePorts, 'links'>,
+  ports: Pick<LabPorts, 'links'>,
 ): Promise<void> {
   const inClass = getCurrentClass(school.store.getState())
   if (inClass?.role !== 'learner') return

@@ -1,6 +1,6 @@
 import { isOwnProject, type LessonStores } from '../../lab/stores/lesson-stores.ts'
 import { canLoseUnaidedPass } from '../../shared/stores/progress/progress.ts'
-import type { AppStores } from '../../shell/stores/stores.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
 import type { SolutionUse } from '../../lab/stores/ui.ts'
 
 export type Learner = Pick<AppStores, 'cards' | 'progress'>

@@ -1,6 +1,6 @@
 import type { StepReport } from '../../../contract/school-teach.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { getCurrentClass, type SchoolClient } from '../../shared/stores/school/client.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 /** In ms. A longer pause between two signs of life counts as this long: the learner was reading, and then away. */
 const MAX_PAUSE_MS = 180_000
@@ -14,7 +14,7 @@ export interface StepClock {
 }
 
 /** [SC90] Measures a learner's working time in a lesson, and reports it to their present class. */
-export function startStepClock(school: SchoolClient, lesson: string, { now }: Pick<StorePorts, 'now'>): StepClock {
+export function startStepClock(school: SchoolClient, lesson: string, { now }: Pick<BasePorts, 'now'>): StepClock {
   let [last, worked] = [now(), 0]
   let done: string[] = []
   // Reports go one after another, because the school gives the time so far to the next step that it hears of.

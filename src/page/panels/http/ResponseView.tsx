@@ -36,7 +36,7 @@ export function ResponseView({
   /** Says which request this is, if the row above does not. */
   caption: string
 }) {
-  const { ui, sitting } = useLessonStores()
+  const { ui, kind } = useLessonStores()
   const { now, live, past, source, events } = useMoment()
   const isPaused = useRun((run) => run.status === 'paused')
   const outcome = getRequestOutcome(sent, exchanges)
@@ -72,7 +72,7 @@ export function ResponseView({
       {isWaiting && live && isPaused && <p>The lab is paused. Resume it on the time bar.</p>}
       {outcome.kind === 'failed' && <WhyRefused sent={sent} error={outcome.error} took={outcome.took} />}
       {/* In a sitting, the fault is what the learner has to find. */}
-      {outcome.kind !== 'answered' && !sitting && <HeldNote sent={sent} outcome={outcome} />}
+      {outcome.kind !== 'answered' && kind !== 'sitting' && <HeldNote sent={sent} outcome={outcome} />}
       {exchange?.fault != null && (
         <p className={styles.byFault}>
           <Mark meaning="injected" /> This response comes from {faultName(exchange.fault)}, not from {exchange.to}.

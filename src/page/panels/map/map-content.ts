@@ -1,6 +1,5 @@
 import { listProcessNames, type Lab } from '../../../contract/lab.ts'
-import { busSystems } from '../../../contract/servers.ts'
-import { modelServers } from '../../../contract/servers.ts'
+import { busSystems, modelServers } from '../../../contract/servers.ts'
 import { isBrokerFault, isProcessFault } from '../../../contract/fault-targets.ts'
 import type { FaultSpec } from '../../../contract/faults.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'

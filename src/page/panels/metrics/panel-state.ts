@@ -1,8 +1,7 @@
 import { useStore } from 'zustand/react'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Order } from '../../../views/metrics/service-table.ts'
-import { useLessonStores, type LessonStores } from '../../lab/index.ts'
-import type { UiState } from '../../lab/stores/ui.ts'
+import { useLessonStores, type LessonStores, type UiState } from '../../lab/index.ts'
 import type { DashboardRange } from './dashboards/range.ts'
 
 export type RangeName = 'latest' | 'whole' | 'zoom'

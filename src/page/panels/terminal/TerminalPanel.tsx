@@ -1,7 +1,7 @@
 import { use, useEffect, useRef, useState, useEffectEvent, type KeyboardEvent } from 'react'
 import { useStore } from 'zustand/react'
 import { useLessonStores, useRun, type LessonStores } from '../../lab/index.ts'
-import type { TerminalLine, TerminalStore } from './stores/terminal.ts'
+import type { TerminalLine, TerminalStore } from '../../lab/stores/terminal-state.ts'
 import { Button, classes, Kbd, isTabKeyboardFocused } from '../../design/index.ts'
 import { useIsTouch } from '../../shared/use-media-query.ts'
 import { takeTyping } from '../../shared/early-input.ts'

@@ -4,12 +4,12 @@ import styles from './TimeBar.module.css'
 
 /** The seed: the same files, seed and commands give the same run. It can be changed while nothing runs. */
 export const SeedField = memo(function SeedField({ source }: { source: LogSource }) {
-  const { run, shared, sitting } = useLessonStores()
+  const { run, shared, kind } = useLessonStores()
   const seed = useRun((state) => state.seed)
   const status = useRun((state) => state.status)
   const [typed, setTyped] = useState<string | null>(null)
   const fixed =
-    shared !== null || sitting !== undefined || isLive({ status }) || status === 'starting' || source.kind === 'check'
+    shared !== null || kind === 'sitting' || isLive({ status }) || status === 'starting' || source.kind === 'check'
   if (fixed) {
     return (
       <p className={styles.seed} title="Runs with the same files, seed and actions are identical">

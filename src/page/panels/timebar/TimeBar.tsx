@@ -31,10 +31,10 @@ export function TimeBar() {
 /** Copies a link to the moment in view. */
 const ShareButton = memo(function ShareButton() {
   const command = useCommand()
-  const { ui, sitting } = useLessonStores()
+  const { ui, kind } = useLessonStores()
   const source = useUi((state) => state.source)
   const possible = useRun(
-    (run) => (sitting === undefined || run.status === 'ended') && canShare(run, { ...ui.getState(), source }),
+    (run) => (kind !== 'sitting' || run.status === 'ended') && canShare(run, { ...ui.getState(), source }),
   )
   return (
     <IconButton

@@ -41,7 +41,7 @@ export const Transport = memo(function Transport({ live, isOfCheck }: { live: bo
     </span>
   )
   // In a sitting, the rules decide how time passes.
-  if (stores.sitting !== undefined) return <div className={styles.transport}>{events}</div>
+  if (stores.kind === 'sitting') return <div className={styles.transport}>{events}</div>
   return (
     <div className={styles.transport}>
       <IconButton

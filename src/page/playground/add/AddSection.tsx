@@ -5,12 +5,13 @@ import { useRun } from '../../lab/index.ts'
 import { Button, NOT_LOADED, plainToast } from '../../design/index.ts'
 import type { AddFlowProps } from './AddFlow.tsx'
 import { KINDS } from './kinds.ts'
+import type { PlaygroundApp } from '../stores/ports.ts'
 import styles from './Add.module.css'
 
 /** [PG8] The buttons that add a service or a server to the project. The rest loads with the first click. */
 export function AddSection() {
   const id = useId()
-  const app = useAppStores()
+  const app = useAppStores<PlaygroundApp>()
   const isCluster = useRun(({ lab }) => lab?.cluster !== undefined)
   const [loaded, setLoaded] = useState<{ AddFlow: ComponentType<AddFlowProps>; scaffold: Scaffold } | null>(null)
   const [kind, setKind] = useState<AddKind | null>(null)

@@ -3,7 +3,7 @@ import { use, useEffect, useRef } from 'react'
 import { useStore } from 'zustand/react'
 import { selectPytestFiles } from '../../../contract/folder.ts'
 import { countText } from '../../../views/reducers/units.ts'
-import type { BreaksStore } from './stores/state.ts'
+import type { BreaksStore, BreaksStores } from './stores/state.ts'
 import { canEdit, useCheckCount, useLessonStores, useRun, useWorkspace } from '../../lab/index.ts'
 import { Button } from '../../design/index.ts'
 import { SearchReport } from './SearchReport.tsx'
@@ -12,7 +12,7 @@ import styles from './Breaks.module.css'
 
 /** The learner's own checks, and the search for failures that no check has thought of. */
 export function ProjectChecks() {
-  const { breaks } = useLessonStores()
+  const { breaks } = useLessonStores<BreaksStores>()
   return breaks === undefined ? null : <Section breaks={use(breaks())} />
 }
 

@@ -1,14 +1,14 @@
 import type { Files } from '../../../contract/files.ts'
 import { listUnlockedProjects } from '../../../contract/repository.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import type { LessonStores } from '../../lab/index.ts'
-import { publishedOf } from '../../lab/stores/lesson-stores.ts'
+import { publishedOf, type LessonStores } from '../../lab/stores/lesson-stores.ts'
 import { chooseSecrets } from '../../shared/secrets/choose-secrets.ts'
 import { saveAs, plainToast, toast } from '../../design/index.ts'
 import { createProjectZip } from './zip.ts'
+import type { ProjectStores } from '../stores/types.ts'
 
 /** [PG13] Saves the workspace as a zip, with a project that runs on the learner's own machine. */
-export async function downloadProject(stores: LessonStores): Promise<void> {
+export async function downloadProject(stores: ProjectStores): Promise<void> {
   const { lesson, playground, project, download, workspace } = stores
   if (download) return download()
   // While the edits are not saved, the download is the only copy that lasts.

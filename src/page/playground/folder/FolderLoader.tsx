@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import type { Folder } from '../../../contract/folder.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { LastFolder } from '../../shared/stores/ports.ts'
+import type { LastFolder, FolderApp } from './stores/ports.ts'
 import { Button } from '../../design/Button.tsx'
 import { LessonSkeleton } from '../../workbench/LessonSkeleton.tsx'
 import { Message } from '../../shared/Message.tsx'
@@ -16,7 +16,7 @@ import { withManualLinks } from '../../design/manual-links.tsx'
  * a new one.
  */
 export function FolderLoader({ choose = false }: { choose?: boolean }) {
-  const { folders } = useAppStores()
+  const { folders } = useAppStores<FolderApp>()
   return folders.served === null || choose ? (
     <ChosenFolder anew={choose} />
   ) : (
@@ -25,7 +25,7 @@ export function FolderLoader({ choose = false }: { choose?: boolean }) {
 }
 
 function OpenFolder({ title, folder, choose }: { title: string; folder(): Promise<Folder>; choose?: () => void }) {
-  const { openFolder } = useAppStores()
+  const { openFolder } = useAppStores<FolderApp>()
   const open = useCallback(async () => openFolder(await folder()), [folder, openFolder])
   return (
     <Opened
@@ -63,7 +63,7 @@ type State =
 const always = (folder: Folder) => () => Promise.resolve(folder)
 
 function ChosenFolder({ anew }: { anew: boolean }) {
-  const { folders } = useAppStores()
+  const { folders } = useAppStores<FolderApp>()
   const [, navigate] = useLocation()
   const [now, setNow] = useState<State>({ state: 'looking' })
   const [problem, setProblem] = useState('')

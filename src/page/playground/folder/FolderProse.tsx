@@ -14,7 +14,7 @@ import { Sections } from '../../lesson/LessonText.tsx'
 import { OpeningHeading } from '../../lesson/OpeningHeading.tsx'
 import { PANE_ATTRIBUTE } from '../../workbench/panes.ts'
 import { followProseLink } from '../../lesson/prose-links.ts'
-import { useReadme } from '../../lesson/use-readme.ts'
+import { useReadme } from '../use-readme.ts'
 import styles from '../../design/Prose.module.css'
 
 /** The text beside a folder's code: its README, and what can be done with the folder here. */

@@ -5,6 +5,7 @@ import { plural } from '../../../lib/plural.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
 import type { ImportedProject, ImportSource } from './stores/import.ts'
 import { toast, persistentToast } from '../../design/index.ts'
+import type { PlaygroundApp } from '../stores/ports.ts'
 
 export type ImportStep =
   | { kind: 'listing' | 'saving' }
@@ -22,7 +23,7 @@ export interface Importing {
 
 /** Imports a project and opens it. `replace`: the project takes this page's place in the browser's history. */
 export function useImport({ replace = false } = {}): Importing {
-  const { importProject, projects } = useAppStores()
+  const { importProject, projects } = useAppStores<PlaygroundApp>()
   const [, navigate] = useLocation()
   const [current, setCurrent] = useState<Importing['current']>(null)
   const running = useRef<AbortController | null>(null)

@@ -2,7 +2,7 @@ import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
 import { NOT_IN_COURSE, type Installation, type PackageProblem } from '../../../contract/packages.ts'
 import { useLessonStores, useRun, useUi, isLive } from '../../lab/index.ts'
-import type { PackagePrompt, PackagesStore } from './stores/packages.ts'
+import type { PackagePrompt, PackagesStore, PackageStores } from './stores/packages.ts'
 import { Button, InlineCode, plainToast } from '../../design/index.ts'
 import { Notice } from '../../workbench/Notice.tsx'
 import { lazyDialog } from '../../design/lazy.tsx'
@@ -15,7 +15,7 @@ const listOf = (names: readonly string[]): string => new Intl.ListFormat('en-GB'
 
 /** In a project, the question before a package is installed, and what came of it. In a lesson, why none can be. */
 export default function PackageNotices({ children }: { children?: ReactNode }) {
-  const { packages } = useLessonStores()
+  const { packages } = useLessonStores<PackageStores>()
   return packages === undefined ? (
     <NotInCourse>{children}</NotInCourse>
   ) : (

@@ -3,7 +3,7 @@ import { useStore } from 'zustand/react'
 import type { ListedPackage } from '../../../contract/packages.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../lab/index.ts'
-import type { PackagesStore } from './stores/packages.ts'
+import type { PackagesStore, PackageStores } from './stores/packages.ts'
 import { Button, InlineCode } from '../../design/index.ts'
 import { lazyDialog } from '../../design/lazy.tsx'
 import styles from './Packages.module.css'
@@ -12,7 +12,7 @@ const AvailableDialog = lazyDialog(() => import('./AvailableDialog.tsx'))
 
 /** The Python packages of each service of a project, and a field that adds one. */
 export function PackagesSection() {
-  const { packages } = useLessonStores()
+  const { packages } = useLessonStores<PackageStores>()
   return packages === undefined ? null : <Section packages={packages} />
 }
 

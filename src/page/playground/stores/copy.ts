@@ -1,9 +1,8 @@
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import { FOLDER_LINK_ID, HOSTED_LESSON_ID } from '../../shared/stores/reserved-lesson-ids.ts'
-import type { NewProject } from './types.ts'
+import type { NewProject, ProjectStores } from './types.ts'
 
 /** [PG2] Returns the files in view as a new project: those of a lesson with its checks, a folder, or a shared link. */
-export function copyAsProject({ lesson, workspace, folder, playground, shared }: LessonStores): NewProject {
+export function copyAsProject({ lesson, workspace, folder, playground, shared }: ProjectStores): NewProject {
   const { files } = workspace.getState()
   if (playground !== undefined) return { ...playground.card.getState(), kind: undefined, files }
   if (folder !== null || lesson.id === HOSTED_LESSON_ID) return { name: lesson.title, files }

@@ -13,22 +13,23 @@ import { applyEdits, computeFileEdits, type ProjectFiles } from '../../shared/st
 import { lessonOfLink } from '../folder/stores/lesson.ts'
 import { followRuns } from '../../lab/stores/follow-runs.ts'
 import { FOLDER_LINK_ID } from '../../shared/stores/reserved-lesson-ids.ts'
-import type { LessonStores, SharedState } from '../../lab/stores/lesson-stores.ts'
+import type { SharedState } from '../../lab/stores/lesson-stores.ts'
 import { replaceDraft } from '../../lab/stores/saving/replace-draft.ts'
-import { loadDraft, NO_AUTOSAVE } from '../../lab/stores/saving/autosave.ts'
+import { loadDraft } from '../../lab/stores/saving/autosave.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
 import { openPackages, writeLock } from '../packages/stores/packages.ts'
 import { filesAfter } from '../../lab/stores/run/past-run.ts'
 import { loadProjectOrigin, type LoadLesson } from './origin.ts'
 import { hasRun, projectLink } from './project-link.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { watchReplay } from '../../lab/stores/replay.ts'
 import { createRun } from '../../lab/stores/run/index.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
 import { buildRunLink, writeSharePath } from '../../workbench/share/stores/share-link.ts'
-import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
 import { createUi } from '../../lab/stores/ui.ts'
 import { createWorkspace } from '../../lab/stores/workspace.ts'
+import type { PlaygroundPorts } from './ports.ts'
+import { createLessonStores } from '../../lesson/stores/create-stores.ts'
+import type { ProjectStores } from './types.ts'
 
 interface Opening {
   /** Receives the learner's own work if they replace it with the shared files. */
@@ -44,9 +45,9 @@ export async function openShared(
   lesson: Lesson,
   link: RunLink,
   settings: SettingsStore,
-  ports: StorePorts,
+  ports: PlaygroundPorts,
   { onReplaced, waits = false, published = lesson }: Opening = {},
-): Promise<LessonStores> {
+): Promise<ProjectStores> {
   const links = await ports.links()
   const began = applyEdits(lesson.start, link.edits)
   const shown = filesShown(began, link)
@@ -112,15 +113,17 @@ export async function openShared(
     },
     ports,
   )
-  return {
+  const dispose = (): void => {
+    for (const stop of unsubscribe) stop()
+    packages.dispose()
+    run.dispose()
+    checks.dispose()
+  }
+  return createLessonStores({ run, checks, ui, ports, dispose }, settings, {
+    kind: 'link',
     lesson,
     workspace,
-    autosave: NO_AUTOSAVE,
-    run: run.store,
-    checks: checks.store,
-    ui,
     ...packages.stores,
-    terminal: lazyTerminal(run.store, workspace, settings, ports, lesson),
     shared: {
       store,
       ownEdits: async () => Object.keys((await loadDraft(lesson.id, ports)).draft?.edits ?? {}).length,
@@ -131,7 +134,6 @@ export async function openShared(
         return problem
       },
     },
-    folder: null,
     project: () => ports.projectOf(lesson, { ...files() }),
     published,
     async share(options) {
@@ -146,23 +148,17 @@ export async function openShared(
         options,
       )
     },
-    async dispose() {
-      for (const stop of unsubscribe) stop()
-      packages.dispose()
-      run.dispose()
-      checks.dispose()
-    },
-  }
+  })
 }
 
 /** Does the same for somebody's folder or project, which needs no lesson. */
 export async function openSharedFolder(
   link: RunLink,
   settings: SettingsStore,
-  ports: StorePorts,
+  ports: PlaygroundPorts,
   loadLesson: LoadLesson,
   how: Opening = {},
-): Promise<LessonStores> {
+): Promise<ProjectStores> {
   const files = filesShown(applyEdits({}, link.edits), link)
   const readme = getFileText(files, 'README.md') ?? ''
   const [prose, origin] = await Promise.all([

@@ -12,22 +12,21 @@ import {
 } from '../../shared/stores/contract.ts'
 import { applyEdits } from '../../shared/stores/files.ts'
 import { toLinkBaseLesson, folderToLesson } from '../folder/stores/lesson.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
 import { openPackages } from '../packages/stores/packages.ts'
-import { autosaveWorkspace, loadDraft } from '../../lab/stores/saving/autosave.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
+import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
 import { buildRunLink, writeSharePath } from '../../workbench/share/stores/share-link.ts'
 import type { ShareOptions } from '../../lab/stores/share-options.ts'
-import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
-import { createWorkspace } from '../../lab/stores/workspace.ts'
 import { takeForkedRun } from './forked-run.ts'
 import { toDraftId } from './ids.ts'
 import { loadProjectOrigin, type LoadLesson } from './origin.ts'
 import { projectLink } from './project-link.ts'
 import { tidyName } from './projects.ts'
-import type { ProjectCard, Projects } from './types.ts'
+import type { ProjectCard, Projects, ProjectStores } from './types.ts'
+import type { PlaygroundPorts } from './ports.ts'
+import { createLessonStores } from '../../lesson/stores/create-stores.ts'
+import { lazyBreaks } from '../breaks/stores/lazy-breaks.ts'
 
 const NOT_HERE =
   'This browser has no such project. A project is stored only in the browser that created it: to open it in another one, press Share in the project and use that link.'
@@ -36,21 +35,21 @@ interface Playground {
   projects: Projects
   loadLesson: LoadLesson
   settings: SettingsStore
-  ports: StorePorts
+  ports: PlaygroundPorts
 }
 
 /**
  * Opens a project of the playground and starts its lab. It is saved like the work on a lesson whose files are the
  * project's first ones.
  */
-export async function openProject(id: string, playground: Playground): Promise<LessonStores> {
+export async function openProject(id: string, playground: Playground): Promise<ProjectStores> {
   const { projects, settings } = playground
   const storage = await playground.ports.projects()
   const project = await storage.read(id)
   if (project === null) throw new Error(NOT_HERE)
   const { files: start, ...about } = project
-  const { draft, stored, problem } = await loadDraft(toDraftId(id), { ...playground.ports, drafts: storage.drafts })
-  const current = { ...about, files: applyEdits(start, draft?.edits ?? {}) }
+  const loaded = await loadDraft(toDraftId(id), { ...playground.ports, drafts: storage.drafts })
+  const current = { ...about, files: applyEdits(start, loaded.draft?.edits ?? {}) }
   const origin = await loadProjectOrigin(current, playground.loadLesson, playground.ports)
   const ports = { ...origin.ports, drafts: storage.drafts }
   const { lab } = await ports.readLab(selectServiceFiles(start))
@@ -60,10 +59,7 @@ export async function openProject(id: string, playground: Playground): Promise<L
     id: toDraftId(project.id),
     part: { id: 'playground', title: 'Playground', order: 0 },
   }
-  const workspace = createWorkspace(lesson, draft)
-  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
-  const from = { stored, restored: draft !== stored, tab: ports.newId() }
-  const autosave = autosaveWorkspace(lesson, workspace, from, ports)
+  const { workspace, autosave } = openWork(lesson, loaded, ports)
   const files = () => selectServiceFiles(workspace.getState().files)
   const checks = () => selectPytestFiles(workspace.getState().files)
   const setUp = setUpForChecks(ports)
@@ -86,36 +82,29 @@ export async function openProject(id: string, playground: Playground): Promise<L
   if (forked !== undefined) void showRecording(forked.recording, forked.request, own.run, own.ui)
   const packages = openPackages({ workspace, run: own.run.store, files, starts }, ports)
 
-  return {
+  const dispose = (): void => {
+    packages.dispose()
+    own.dispose()
+  }
+  return createLessonStores({ ...own, ports, dispose }, settings, {
+    kind: 'project',
     lesson,
     workspace,
     autosave,
-    run: own.run.store,
-    checks: own.checks.store,
-    ui: own.ui,
-    breaks: own.breaks,
-    shared: null,
-    folder: null,
+    ...lazyBreaks(workspace, own),
     playground: {
       card,
-      shareFiles: (options) => share({ seed: own.run.store.getState().seed }, options),
-      async rename(name) {
+      shareFiles: (options?: ShareOptions) => share({ seed: own.run.store.getState().seed }, options),
+      async rename(name: string) {
         await projects.rename(project.id, name)
         card.setState({ name: tidyName(name) })
       },
     },
-    ...(own.experiments ? { experiments: own.experiments } : {}),
     ...packages.stores,
-    terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
     project: () =>
       ports.projectOf({ ...lesson, title: card.getState().name, checks: selectTextFiles(checks()) }, files()),
     published,
     share: async (options) =>
       share(await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports), options),
-    async dispose() {
-      packages.dispose()
-      own.dispose()
-      await autosave.dispose()
-    },
-  }
+  })
 }

@@ -1,6 +1,6 @@
 import { getFileText, type Lesson } from '../../shared/stores/contract.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { NewProject } from './types.ts'
+import type { PlaygroundPorts } from './ports.ts'
 
 export type LoadLesson = (id: string) => Promise<Lesson>
 
@@ -9,7 +9,7 @@ interface Origin {
   kept: Partial<Pick<Lesson, 'requests' | 'faults' | 'seeds' | 'open'>>
   /** The lesson, whose made-up secrets are public; null if there is none. */
   published: Lesson | null
-  ports: StorePorts
+  ports: PlaygroundPorts
 }
 
 /**
@@ -19,7 +19,7 @@ interface Origin {
 export async function loadProjectOrigin(
   { lesson: lessonId, files }: Pick<NewProject, 'lesson' | 'files'>,
   load: LoadLesson,
-  ports: StorePorts,
+  ports: PlaygroundPorts,
 ): Promise<Origin> {
   // The course may have dropped the lesson since. The project still opens, as any other does.
   const lesson = lessonId === undefined ? null : await load(lessonId).catch(() => null)

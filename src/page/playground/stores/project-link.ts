@@ -1,7 +1,7 @@
 import { selectServiceFiles, type Files, type RunLink } from '../../shared/stores/contract.ts'
 import { applyEdits, computeFileEdits } from '../../shared/stores/files.ts'
 import { filesAfter } from '../../lab/stores/run/past-run.ts'
-import type { RunLinks } from '../../shared/stores/ports.ts'
+import type { RunLinks } from '../../lab/stores/ports.ts'
 import { FOLDER_LINK_ID } from '../../shared/stores/reserved-lesson-ids.ts'
 import type { UiState } from '../../lab/stores/ui.ts'
 import type { NewProject } from './types.ts'

@@ -1,9 +1,9 @@
 import { MAX_PROJECT_NAME_LENGTH } from '../../../contract/link.ts'
 import { applyEdits } from '../../shared/stores/files.ts'
 import { loadDraft, describeStorageError } from '../../lab/stores/saving/autosave.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { toDraftId } from './ids.ts'
 import type { Projects, ProjectStorage } from './types.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 /** Returns a name as it is stored: on one line, and not empty. */
 export const tidyName = (name: string): string =>
@@ -22,7 +22,7 @@ function freeName(name: string, taken: ReadonlySet<string>): string {
 /** [PG1] The learner's projects. A project's files include the edits that only its journal has so far. */
 export function createProjects(
   storage: ProjectStorage,
-  { journal, now, newId }: Pick<StorePorts, 'journal' | 'now' | 'newId'>,
+  { journal, now, newId }: Pick<BasePorts, 'journal' | 'now' | 'newId'>,
 ): Projects {
   const explained = <T>(work: Promise<T>): Promise<T> =>
     work.catch((error: unknown) => {

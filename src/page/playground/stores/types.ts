@@ -2,6 +2,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Files } from '../../shared/stores/contract.ts'
 import type { DraftStorage } from '../../shared/stores/storage/types.ts'
 import type { ShareOptions } from '../../lab/stores/share-options.ts'
+import type { BreaksStores } from '../breaks/stores/state.ts'
+import type { PackageStores } from '../packages/stores/packages.ts'
 
 /** A project of the playground, as the list of projects shows it. */
 export interface ProjectCard {
@@ -55,4 +57,9 @@ export interface OpenProject {
   rename(name: string): Promise<void>
   /** Returns the path of a link to the project without its run. Rejects if the project does not fit. */
   shareFiles(options?: ShareOptions): Promise<string>
+}
+
+export interface ProjectStores extends BreaksStores, PackageStores {
+  /** Only in a project of the playground. */
+  playground?: OpenProject
 }

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useEffectEvent } from 'react'
 import { isInOtherTab } from '../defence/stores/defence.ts'
-import type { OpenDefence } from '../defence/stores/defences.ts'
+import type { OpenDefence, DefenceApp } from '../defence/stores/defences.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
 import type { Item } from '../../course/stores/history.ts'
 import { LessonLink } from '../review/LessonLink.tsx'
@@ -17,7 +17,7 @@ interface Props {
 
 /** [DF17] The daily review's challenge on the learner's own code. */
 export default function DailyChallenge({ item, onEnd }: Props) {
-  const { defences } = useAppStores()
+  const { defences } = useAppStores<DefenceApp>()
   // The review has planned this item because there is such code.
   const load = useCallback(async () => (await (await defences!()).openDaily(item))!, [defences, item])
   return <Loaded load={load}>{(defence) => <Defending defence={defence} item={item} onEnd={onEnd} />}</Loaded>

@@ -2,9 +2,9 @@ import { ArrowRight } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { plural } from '../../../lib/plural.ts'
 import { useAppStores, useProgress } from '../../shared/hooks.tsx'
-import type { DailyReview } from './stores/daily-review.ts'
-import type { Grade, Item } from '../../course/stores/history.ts'
-import { MINUTES, type Plan } from './stores/schedule.ts'
+import type { DailyReview, ReviewApp } from './stores/daily-review.ts'
+import type { Grade, Item, Plan } from '../../course/stores/history.ts'
+import { MINUTES } from './stores/schedule.ts'
 import type { DaySummary } from './stores/summary.ts'
 import { toLocalDay } from '../../shared/stores/progress/study-days.ts'
 import { useTitle } from '../../shared/use-title.ts'
@@ -25,7 +25,7 @@ const DailyChallenge = lazyPart(() => import('./DailyChallenge.tsx'))
 /** [RV5] Ten minutes of pull requests, missed questions and the learner's own code. */
 export default function ReviewPage() {
   useTitle('Daily review')
-  const { dailyReview } = useAppStores()
+  const { dailyReview } = useAppStores<ReviewApp>()
   const isAsked = useIsAsked()
   useWatchUnfinished()
   const isLoaded = useProgress((progress) => progress.loaded)

@@ -1,6 +1,6 @@
 import { useCallback } from 'react'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { IsAsked } from './stores/daily-review.ts'
+import type { IsAsked } from '../../course/stores/history.ts'
 
 /** Every page plans the review with this, so that all of them count the same items. */
 export function useIsAsked(): IsAsked {

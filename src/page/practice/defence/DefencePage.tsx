@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import { isInOtherTab } from './stores/defence.ts'
-import type { OpenDefence } from './stores/defences.ts'
+import type { OpenDefence, DefenceApp } from './stores/defences.ts'
 import { useAppStores, useProgress } from '../../shared/hooks.tsx'
 import { useTitle } from '../../shared/use-title.ts'
 import { CourseHeader } from '../../course/CourseHeader.tsx'
@@ -26,7 +26,7 @@ export default function DefencePage({ id }: { id: string }) {
 
 function OfLesson({ id }: { id: string }) {
   useTitle('Defend your code')
-  const { defences } = useAppStores()
+  const { defences } = useAppStores<DefenceApp>()
   const isLoaded = useProgress((progress) => progress.loaded)
   const [round, setRound] = useState(0)
   const load = useCallback(async () => ({ defence: await (await defences!()).open(id) }), [defences, id])

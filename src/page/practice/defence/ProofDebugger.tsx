@@ -8,6 +8,7 @@ import { useAppStores } from '../../shared/hooks.tsx'
 import { Button } from '../../design/Button.tsx'
 import { Message } from '../../shared/Message.tsx'
 import { Opened } from '../../workbench/Opened.tsx'
+import type { LessonApp } from '../../lesson/stores/ports.ts'
 
 const TITLE = 'The lab’s proof'
 
@@ -19,7 +20,7 @@ interface Props {
 
 /** [DF14] The lesson's own page with the changed code. It takes the place of the page, which goes on behind it. */
 export function ProofDebugger({ lab, bug, onClose }: Props) {
-  const app = useAppStores()
+  const app = useAppStores<LessonApp>()
   useHiddenPage()
   const [back] = useState(
     <Button size="sm" variant="primary" icon={<ArrowLeft aria-hidden="true" />} autoFocus onPress={onClose}>
@@ -27,29 +28,26 @@ export function ProofDebugger({ lab, bug, onClose }: Props) {
     </Button>,
   )
   const open = useCallback(() => openProof(app, lab, bug), [app, lab, bug])
-  const page = useCallback(async () => {
-    const { default: LessonPage } = await import('../../shell/lab-page/LessonPage.tsx')
-    const about = (
-      <>
-        <strong>
-          This copy of your code has the mistake, at line {bug.line} of {bug.change.file}.
-        </strong>{' '}
-        Your own files are unchanged.
-      </>
-    )
-    return { default: () => <LessonPage aboutShared={about} sharedActions={back} /> }
-  }, [bug, back])
+  const about = (
+    <>
+      <strong>
+        This copy of your code has the mistake, at line {bug.line} of {bug.change.file}.
+      </strong>{' '}
+      Your own files are unchanged.
+    </>
+  )
   return createPortal(
     <Opened
       title={TITLE}
       open={open}
-      page={page}
       failed={({ message }) => (
         <Message title="The proof cannot be opened" icon={<TriangleAlert />} action={back}>
           <p>{message}</p>
         </Message>
       )}
-    />,
+    >
+      {(Page) => <Page aboutShared={about} sharedActions={back} />}
+    </Opened>,
     document.body,
   )
 }

@@ -3,7 +3,7 @@ import type { DefenceLab } from './stores/lab.ts'
 import type { Sending } from './use-sending.ts'
 
 export interface AskedProps {
-  /** From `useAppStores().defences()`. */
+  /** From `useAppStores<DefenceApp>().defences()`. */
   lab: DefenceLab
   question: Question
   /** The prediction that is locked, as an index into the question's options. Only then can the change be run. */

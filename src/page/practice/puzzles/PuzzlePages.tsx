@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { Puzzles } from './stores/puzzles.ts'
+import type { Puzzles, PuzzleApp } from './stores/puzzles.ts'
 import { NotFound } from '../../shared/NotFound.tsx'
 import { Loaded } from '../review/Loaded.tsx'
 import { PuzzleList } from './PuzzleList.tsx'
@@ -14,7 +14,7 @@ interface Address {
 
 /** [RV9] The list of puzzles, or one of them. */
 export default function PuzzlePages(address: Address) {
-  const { puzzles } = useAppStores()
+  const { puzzles } = useAppStores<PuzzleApp>()
   if (puzzles === undefined) return <NotFound />
   return <Loaded load={puzzles.open}>{(opened) => <Opened puzzles={opened} {...address} />}</Loaded>
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 import type { Action } from '../../../contract/review.ts'
-import type { OpenPull } from '../daily/stores/daily-review.ts'
+import type { OpenPull } from './stores/grade.ts'
 import styles from './Review.module.css'
 import { NO_DIFFERENCE, PROVED, Trial, TWO_LABS } from './Trial.tsx'
 

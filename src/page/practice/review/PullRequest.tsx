@@ -2,8 +2,7 @@ import { Check, GitPullRequest, X } from 'lucide-react'
 import { useCallback, useMemo, useState, type ReactNode } from 'react'
 import type { DiffLine } from '../../../course/diff/line-diff.ts'
 import { changedFiles, formatDiffLine } from '../../../course/review/changed-files.ts'
-import type { DailyReview, OpenPull } from '../daily/stores/daily-review.ts'
-import { gradeJudgement, type Judgement } from './stores/grade.ts'
+import { gradeJudgement, type OpenPull, type Judgement, type Pulls } from './stores/grade.ts'
 import type { Grade, Item } from '../../course/stores/history.ts'
 import { Button } from '../../design/Button.tsx'
 import { InlineCode } from '../../design/InlineCode.tsx'
@@ -20,7 +19,7 @@ interface Props {
 }
 
 /** [RV4] The learner approves a change, or points to its bug and proves it. */
-export function PullRequest({ daily, item, ...rest }: Props & { daily: DailyReview; item: Item }) {
+export function PullRequest({ daily, item, ...rest }: Props & { daily: Pulls; item: Item }) {
   const load = useCallback(() => daily.open(item), [daily, item])
   return <Loaded load={load}>{(pull) => <Reviewing pull={pull} {...rest} />}</Loaded>
 }

@@ -11,8 +11,9 @@ import { toHex } from '../../../lib/bytes.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { toDraftId } from '../../playground/stores/ids.ts'
 import type { Projects } from '../../playground/stores/types.ts'
-import type { SettingsStorage, StorePorts } from '../../shared/stores/ports.ts'
+import type { SettingsStorage } from '../../shared/stores/ports.ts'
 import { SchoolError, type SchoolClient } from '../../shared/stores/school/client.ts'
+import type { PlaygroundPorts } from '../../playground/stores/ports.ts'
 
 const PATH = '/api/account/lesson-drafts'
 
@@ -26,7 +27,7 @@ interface Agreed {
   isDeleted?: true
 }
 
-export interface DraftPorts extends Pick<StorePorts, 'projects' | 'tabs' | 'now' | 'newId'> {
+export interface DraftPorts extends Pick<PlaygroundPorts, 'projects' | 'tabs' | 'now' | 'newId'> {
   school: Pick<SchoolClient, 'request'>
   agreed: SettingsStorage
 }

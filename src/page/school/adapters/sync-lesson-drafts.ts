@@ -2,10 +2,10 @@ import type { StoreApi } from 'zustand/vanilla'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { toDraftId, toProjectId } from '../../playground/stores/ids.ts'
 import type { Projects } from '../../playground/stores/types.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { SchoolError } from '../../shared/stores/school/client.ts'
 import type { LessonDrafts, SchoolWorkState } from '../../shared/stores/school/work.ts'
 import { DraftExchange, type DraftPorts } from './lesson-draft-exchange.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 /** In ms: how long an edit waits for more, and the pause after a failure. */
 const PAUSE = 5000
@@ -32,7 +32,7 @@ export interface DraftSync extends LessonDrafts {
 export function syncLessonDrafts(
   projects: () => Promise<Projects>,
   store: StoreApi<SchoolWorkState>,
-  ports: DraftPorts & Pick<StorePorts, 'timers'> & { isAuthor(): boolean },
+  ports: DraftPorts & Pick<BasePorts, 'timers'> & { isAuthor(): boolean },
 ): DraftSync {
   const exchange = new DraftExchange(projects, ports)
   let rounds = Promise.resolve()

@@ -2,11 +2,11 @@ import { createStore } from 'zustand/vanilla'
 import type { LessonCard } from '../../../contract/lesson.ts'
 import type { WorkChange, WorkKind } from '../../../contract/school-learner.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../shared/stores/progress/progress.ts'
 import { SchoolError } from '../../shared/stores/school/client.ts'
 import type { SchoolWorkState } from '../../shared/stores/school/work.ts'
 import type { Exchange } from './work-exchange.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 /** In ms: how long a change waits for more, and the least time from one round of saves to the next. */
 const PAUSE = 2000
@@ -29,7 +29,7 @@ export class Follower {
   }))
   readonly #exchange: Exchange
   readonly #titles: ReadonlyMap<string, string>
-  readonly #ports: Pick<StorePorts, 'timers' | 'now'>
+  readonly #ports: Pick<BasePorts, 'timers' | 'now'>
   readonly #stops: (() => void)[]
   /** The lessons whose draft may differ from the school's. */
   readonly #edited: Set<string>
@@ -51,7 +51,7 @@ export class Follower {
     exchange: Exchange,
     cards: readonly LessonCard[],
     progress: ProgressStore,
-    ports: Pick<StorePorts, 'timers' | 'now' | 'tabs'>,
+    ports: Pick<BasePorts, 'timers' | 'now' | 'tabs'>,
   ) {
     this.#exchange = exchange
     this.#ports = ports

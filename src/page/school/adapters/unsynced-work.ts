@@ -2,8 +2,8 @@ import { tryWebStorage, readJson } from '../../shared/stores/storage/storage.ts'
 import { readProgress } from '../../device/backup/stores/progress-file.ts'
 import { typedPrefix } from '../stores/typed-marks.ts'
 import type { SchoolWork } from '../../shared/stores/school/work.ts'
-import type { AppStores } from '../../shell/stores/stores.ts'
 import { OF_LESSON_DRAFT, type DraftSync } from './sync-lesson-drafts.ts'
+import type { BackupApp } from '../../device/backup/stores/reminder.ts'
 
 /** Whether localStorage has a value under a key that begins like this. */
 const hasValue = (start: string, rest = /^/): boolean =>
@@ -15,7 +15,7 @@ const quoted = (names: readonly string[]): string => names.map((name) => `“${n
 
 /** [SC74] Sends what the school can keep, and then names what erasing this browser's storage would lose. */
 export async function listUnsyncedWork(
-  stores: AppStores,
+  stores: BackupApp,
   work: Pick<SchoolWork, 'store' | 'sync'>,
   drafts: Pick<DraftSync, 'listUnsaved'>,
 ): Promise<string[]> {

@@ -10,13 +10,13 @@ import {
   type WorkKind,
   type WorkKinds,
 } from '../../../contract/school-learner.ts'
-import type { LessonProgress, SettingsStorage, StorePorts } from '../../shared/stores/ports.ts'
+import type { LessonProgress, SettingsStorage, BasePorts } from '../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../shared/stores/progress/progress.ts'
 import { SchoolError, type SchoolClient } from '../../shared/stores/school/client.ts'
 import { shortHash } from '../platform/adapters/short-hash.ts'
 import type { DraftSync } from './variant-notes.ts'
 
-export interface ExchangePorts extends Pick<StorePorts, 'drafts' | 'progress' | 'timers'> {
+export interface ExchangePorts extends Pick<BasePorts, 'drafts' | 'progress' | 'timers'> {
   school: Pick<SchoolClient, 'request'>
   /** Where this browser remembers what the school has. Its tabs share that, as they share the work itself. */
   copies: SettingsStorage

@@ -2,9 +2,8 @@ import { WORK_LIMITS } from '../../../contract/school-learner.ts'
 import { createVariantStorage } from '../../shared/stores/storage/local.ts'
 import { readJson, writeJson } from '../../shared/stores/storage/storage.ts'
 import { openTabChannel } from '../../shared/stores/storage/tabs.ts'
-import type { SettingsStorage, StorePorts } from '../../shared/stores/ports.ts'
+import type { SettingsStorage } from '../../shared/stores/ports.ts'
 import type { SchoolWork } from '../../shared/stores/school/work.ts'
-import type { AppStores } from '../../shell/stores/stores.ts'
 import { WorkSync, type WorkPorts } from '../platform/adapters/work-sync.ts'
 import { eraseStorage } from './erase-storage.ts'
 import { listUnsyncedWork } from './unsynced-work.ts'
@@ -13,6 +12,9 @@ import { syncLessonDrafts } from './sync-lesson-drafts.ts'
 import { Follower } from './sync-work.ts'
 import { findGuestWork, createOwnerPorts } from './guest-work.ts'
 import { withVariantNotes } from './variant-notes.ts'
+import type { BackupPorts } from '../../device/backup/stores/types.ts'
+import type { BackupApp } from '../../device/backup/stores/reminder.ts'
+import type { PlaygroundApp } from '../../playground/stores/ports.ts'
 
 const GUEST_WORK = 'Work that was done here while nobody was signed in. If it is yours, add it to your account first.'
 
@@ -25,8 +27,8 @@ interface Owners {
 
 /** Starts to keep the signed-in account's work in step with the school. It does not wait for the network. */
 export function openSchoolWork(
-  stores: AppStores,
-  page: StorePorts & Pick<WorkPorts, 'variantsOf'>,
+  stores: BackupApp & PlaygroundApp,
+  page: BackupPorts & Pick<WorkPorts, 'variantsOf'>,
   { owner, guest, place }: Owners,
 ): SchoolWork {
   const school = stores.school!

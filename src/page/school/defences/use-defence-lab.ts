@@ -6,10 +6,11 @@ import { toReplayLink } from '../stores/open-replay.ts'
 import { useLoaded } from '../../shared/use-loaded.ts'
 import { awaitClassLesson } from '../use-class-lessons.ts'
 import { useSchool } from '../use-school.ts'
+import type { DefenceApp } from '../../practice/defence/stores/defences.ts'
 
 /** Opens the files that a sitting is about. `path`: where the school has the sitting. */
 export function useDefenceLab(lessonId: string, path: string) {
-  const [app, school] = [useAppStores(), useSchool()]
+  const [app, school] = [useAppStores<DefenceApp>(), useSchool()]
   useEffect(
     () => () =>
       void app.defences!().then(

@@ -16,6 +16,7 @@ import { SignInPage } from '../SignIn.tsx'
 import { useResource } from '../use-resource.ts'
 import { useAccount, useAction, useCurrentClass, useSchool } from '../use-school.ts'
 import { OfficialResult } from './OfficialResult.tsx'
+import type { ExamApp } from '../stores/exam.ts'
 
 /** Milliseconds between two requests: for a result, and for the conditions before a sitting. */
 const POLL = { result: 2000, conditions: 10_000 }
@@ -168,7 +169,7 @@ function Continue({ classId, exam, minutes, until, onContinued }: Place & Sittin
 }
 
 function Running({ classId, exam: { lesson, title }, id, onOver }: Place & { id: string; onOver(id: string): void }) {
-  const { examSeat } = useAppStores()
+  const { examSeat } = useAppStores<ExamApp>()
   const [refusal, setRefusal] = useState('')
   const [restarts, setRestarts] = useState(0)
   const open = useCallback(

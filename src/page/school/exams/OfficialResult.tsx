@@ -13,6 +13,7 @@ import { timeText } from '../staff/times.ts'
 import { useResource } from '../use-resource.ts'
 import styles from './exams.module.css'
 import { ENDINGS, outcomeText } from './exam-text.ts'
+import type { ExamApp } from '../stores/exam.ts'
 
 interface Props {
   classId: string
@@ -22,7 +23,7 @@ interface Props {
 
 /** The school's result of the last sitting, and a line for each earlier one. */
 export function OfficialResult({ classId, exam: { lesson, sittings, wasContinued } }: Props) {
-  const { examSeat, cards } = useAppStores()
+  const { examSeat, cards } = useAppStores<ExamApp>()
   const [last, ...earlier] = sittings
   const { result, problem, ending, isHeld } = last!
   useEffect(() => {

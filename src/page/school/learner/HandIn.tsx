@@ -13,6 +13,7 @@ import { useHandIn, useLastStep } from './use-hand-in.ts'
 import { useIsOwnLesson, useStanding, useStandings } from './use-standings.ts'
 import { useSubmissions } from './use-submissions.ts'
 import { lazyDialog } from '../../design/lazy.tsx'
+import type { SittingStores } from '../../sittings/stores/state.ts'
 import styles from './learner.module.css'
 
 const HandInDialog = lazyDialog(async () => ({ default: (await import('./HandInDialog.tsx')).HandInDialog }))
@@ -113,7 +114,7 @@ function AsMember({ isOpen, onOpen, onClose }: DialogState) {
 /** Acts on the result for which the latest submission was waiting. `isShown`: the dialog shows it. */
 function useArrivingGrade(latest: OwnSubmission | undefined, isShown: boolean): void {
   const { progress } = useAppStores()
-  const { lesson, sitting, checks } = useLessonStores()
+  const { lesson, sitting, checks } = useLessonStores<SittingStores>()
   const { reload } = useStandings()
   const gradedId = latest?.result ? latest.id : undefined
   const awaited = useRef<string>(undefined)

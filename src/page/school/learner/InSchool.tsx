@@ -21,6 +21,9 @@ import { TaughtClassChoice } from './TaughtClassChoice.tsx'
 import { useClassLessons } from '../use-class-lessons.ts'
 import { StandingsContext, useIsLearner, useStandings } from './use-standings.ts'
 import { ABOUT_CHECK, whatIsSent } from './what-is-sent.ts'
+import { renewableLazy } from '../../design/renewable-lazy.tsx'
+
+const ExamPage = renewableLazy(() => import('../exams/ExamPage.tsx'))
 
 const LIST_OF_LESSONS = /^\/(part\/[^/]+\/?)?$/
 const LESSON = /^\/(?:lesson|sitting)\/([^/]+\/[^/]+)/
@@ -85,6 +88,8 @@ function WithStandings({
   const unsent = listUnsubmittedLessons(stores.cards, standings ?? [], byLesson)
   const slots: SchoolSlots = {
     handIn: <HandIn />,
+    handInDrill: <HandIn isDrill />,
+    ExamPage,
     rules: isLearner && <LessonRules />,
     isSitting: standings?.some((one) => one.lesson === lesson && one.isSitting) ?? false,
     aboutCheck: isReported ? ABOUT_CHECK : undefined,

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { OwnStanding } from '../../../contract/school-learner.ts'
 import type { Account } from '../../../contract/school.ts'
 import { SITTING_FILE } from '../../../contract/sitting.ts'
-import { hasPassed } from '../../shared/stores/progress/progress.ts'
+import { hasPassed } from '../../lab/stores/checks.ts'
 import { pageTimers, useAppStores } from '../../shared/hooks.tsx'
 import { useChecks, useLessonStores, useWorkspace } from '../../lab/index.ts'
 import { createHandIn, fingerprintSubmission, isHandedIn } from '../stores/hand-in.ts'
@@ -11,6 +11,7 @@ import { plainToast } from '../../design/index.ts'
 import { usePassed } from '../../lesson/use-passed.ts'
 import { useAction, useCurrentClass, useSchool, type Action } from '../use-school.ts'
 import { useIsLearner, useStanding, useStandings } from './use-standings.ts'
+import type { SittingStores } from '../../sittings/stores/state.ts'
 
 export const handsInByItself = (inClass: Account['classes'][number], { attemptsAllowed }: OwnStanding): boolean =>
   inClass.role === 'learner' && inClass.handsInOnPass && attemptsAllowed === null
@@ -25,7 +26,7 @@ interface HandingIn extends Omit<Action, 'run'> {
 export function useHandIn(onSettled: () => void): HandingIn {
   const school = useSchool()
   const { schoolWork } = useAppStores()
-  const { lesson, workspace, sitting } = useLessonStores()
+  const { lesson, workspace, sitting } = useLessonStores<SittingStores>()
   const present = useCurrentClass()
   const standing = useStanding(lesson.id)
   const { reload } = useStandings()

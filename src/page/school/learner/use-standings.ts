@@ -27,6 +27,6 @@ export function useIsLearner(): boolean {
 /** Whether the page shows the user's own work on a lesson of the course. */
 export function useIsOwnLesson(): boolean {
   const { cards } = useAppStores()
-  const { lesson, shared, folder, playground } = useLessonStores()
-  return shared === null && folder === null && playground === undefined && cards.some(({ id }) => id === lesson.id)
+  const { kind, lesson } = useLessonStores()
+  return (kind === 'lesson' || kind === 'sitting') && cards.some(({ id }) => id === lesson.id)
 }

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla'
 import type { MarkingList } from '../../../contract/school-marking.ts'
 import type { SchemeChange } from '../../../contract/school-scheme.ts'
 import { openTyped, type Typed } from '../stores/typed-marks.ts'
-import type { Edits } from '../teach/dates/edits.ts'
+import type { Edits } from './date-edits.ts'
 
 /** What somebody has chosen or typed on a class's page. It outlives the page, so following a link loses nothing. */
 export interface View extends Typed {

@@ -8,9 +8,9 @@ import {
 import { MINUTE, type Plan } from '../../../course/sitting/plan.ts'
 import { plural } from '../../../lib/plural.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { Session } from '../../sittings/stores/session.ts'
 import { SchoolError } from '../../shared/stores/school/client.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 /** In ms: how often the link looks for something to send, and the longest that it says nothing. */
 const TICK = 500
@@ -52,7 +52,7 @@ export function addMailsToPlan({ tasks }: Plan, { mails }: Receipt): void {
 export function linkToSchool(
   session: Session,
   { device, dealt, send, onEnd, onLonger, onRestart }: ExamLink,
-  { timers, now: wall }: Pick<StorePorts, 'timers' | 'now'>,
+  { timers, now: wall }: Pick<BasePorts, 'timers' | 'now'>,
 ): () => void {
   const { store } = session
   const { plan, record: opened } = store.getState()

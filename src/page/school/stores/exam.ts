@@ -5,13 +5,14 @@ import type { Plan, PlannedTask } from '../../../course/sitting/plan.ts'
 import { withScript } from '../../../course/sitting/rules.ts'
 import { computeFileEdits, type Files } from '../../shared/stores/contract.ts'
 import { portsOfEdition } from '../../lab/stores/edition-ports.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import { filesAfter } from '../../lab/stores/run/past-run.ts'
 import { openSitting, toSittingVerdict, type SittingContext } from '../../sittings/stores/open.ts'
 import { getSittingDraftId, KeptSitting, type SittingSnapshot } from '../../sittings/stores/saved-sitting.ts'
 import { lazyStorage } from '../../sittings/stores/stored-checkpoint.ts'
 import type { SchoolError } from '../../shared/stores/school/client.ts'
 import { addMailsToPlan, extraTimeNotice, linkToSchool } from './exam-link.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
+import type { SittingStores } from '../../sittings/stores/state.ts'
 
 /** One of these is called when a sitting cannot go on as it was opened. */
 interface Hooks {
@@ -25,9 +26,14 @@ interface Hooks {
 /** A member's place in an exam that their school deals and times. */
 export interface ExamSeat {
   /** Takes a running sitting up on this device. */
-  open(id: string, hooks: Hooks): Promise<LessonStores>
+  open(id: string, hooks: Hooks): Promise<SittingStores>
   /** Adds an official result to the learner's progress. */
   note(result: SittingResult): Promise<void>
+}
+
+export interface ExamApp extends AppStores {
+  /** The learner's place in an exam that the school deals to this class. */
+  examSeat(lesson: string, classId: string): Promise<ExamSeat>
 }
 
 /** Under which a sitting last ran in this browser. */
@@ -37,16 +43,16 @@ type Terms = z.infer<typeof termsSchema>
 export function examSeat(lesson: string, classId: string, around: SittingContext): ExamSeat {
   const { ports, progress } = around
   const school = ports.school!
-  const storage = new KeptSitting(ports.sittings, `${lesson}@${classId}`)
+  const storage = new KeptSitting(ports.activity, `${lesson}@${classId}`)
   const deviceKey = `${storage.name}:device`
   /** True while the stored record has actions that the school has refused. */
   const refusedKey = `${storage.name}:refused`
   const termsKey = `${storage.name}:terms`
 
   function device(): string {
-    const known = ports.sittings.read(deviceKey)
+    const known = ports.activity.read(deviceKey)
     const id = typeof known === 'string' ? known : ports.newId()
-    ports.sittings.write(deviceKey, id)
+    ports.activity.write(deviceKey, id)
     return id
   }
 
@@ -55,7 +61,7 @@ export function examSeat(lesson: string, classId: string, around: SittingContext
     const own = storage.read()
     // Release 0.1 stored no terms, and reopened nothing.
     const isSame = own?.record.seed === dealt.paper.seed && dealt.isSameDevice
-    const isStale = ports.sittings.read(refusedKey) === true || (known?.reopenings ?? 0) !== dealt.reopenings
+    const isStale = ports.activity.read(refusedKey) === true || (known?.reopenings ?? 0) !== dealt.reopenings
     if (isSame && !isStale && own.record.commands.length >= dealt.commands.length) {
       const { handedIn } = own.record
       if (handedIn !== known?.limit || handedIn >= dealt.paper.limit) return own
@@ -74,7 +80,7 @@ export function examSeat(lesson: string, classId: string, around: SittingContext
     }
     storage.writeRecord(kept.record)
     storage.writeClock(kept.clock)
-    ports.sittings.write(refusedKey, false)
+    ports.activity.write(refusedKey, false)
     return kept
   }
 
@@ -89,10 +95,10 @@ export function examSeat(lesson: string, classId: string, around: SittingContext
       }
       const plan = planOf(dealt.paper)
       addMailsToPlan(plan, dealt)
-      const stored = termsSchema.safeParse(ports.sittings.read(termsKey)).data
+      const stored = termsSchema.safeParse(ports.activity.read(termsKey)).data
       const known = stored?.id === id ? stored : undefined
       const kept = resume(dealt, known)
-      const keepTerms = () => ports.sittings.write(termsKey, { id, limit: plan.limit, reopenings: dealt.reopenings })
+      const keepTerms = () => ports.activity.write(termsKey, { id, limit: plan.limit, reopenings: dealt.reopenings })
       keepTerms()
       // [SC35] The site may have another edition of the exam by now, or none.
       const own = { ...around, ports: portsOfEdition(ports, dealt) }
@@ -105,7 +111,7 @@ export function examSeat(lesson: string, classId: string, around: SittingContext
             workspace.getState().correct(path, file)
         const finish = (refusal: SchoolError | null): void => {
           if (refusal !== null) {
-            ports.sittings.write(refusedKey, true)
+            ports.activity.write(refusedKey, true)
             return onRefusal(refusal.message)
           }
           lazyStorage(ports.checkpoints)

@@ -1,8 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { selectServiceFiles } from '../../../contract/folder.ts'
 import type { OwnStanding } from '../../../contract/school-learner.ts'
 import { toHex } from '../../../lib/bytes.ts'
-import { computeFileEdits, type Files } from '../../shared/stores/contract.ts'
+import { computeFileEdits, selectServiceFiles, type Files } from '../../shared/stores/contract.ts'
 import type { Timers } from '../../shared/stores/ports.ts'
 import { SchoolError, type SchoolClient } from '../../shared/stores/school/client.ts'
 

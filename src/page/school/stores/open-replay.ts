@@ -4,13 +4,13 @@ import type { Replay } from '../../../contract/school-teach.ts'
 import { logKey } from '../../lab/stores/checks.ts'
 import type { CheckResult } from '../../shared/stores/contract.ts'
 import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
-import type { AppStores } from '../../shell/stores/stores.ts'
+import type { LessonApp } from '../../lesson/stores/ports.ts'
 
 /**
  * [SC24] Opens a learner's code as a shared run: read-only, in the sandbox, and apart from the instructor's own work.
  * No link can hold the world of a check, so the checks run again. They are deterministic, and fail at the same moment.
  */
-export async function openReplay(app: AppStores, id: string, replay: Replay): Promise<LessonStores> {
+export async function openReplay(app: LessonApp, id: string, replay: Replay): Promise<LessonStores> {
   const link = toReplayLink(id, replay)
   const lesson = { ...(await app.loadLesson(id, link)), ...replay.gradedWith }
   const stores = await app.openLesson(lesson, { ...link, seed: lesson.seeds[0] ?? 1 })

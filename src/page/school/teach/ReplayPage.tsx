@@ -1,5 +1,5 @@
 import { CloudOff } from 'lucide-react'
-import { useCallback, useMemo } from 'react'
+import { useCallback } from 'react'
 import { Link } from 'wouter'
 import { LATEST_RUN, type Replay } from '../../../contract/school-teach.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
@@ -14,6 +14,7 @@ import { useSchool } from '../use-school.ts'
 import { classAddress, lessonPath } from '../staff/addresses.ts'
 import { timeText } from '../staff/times.ts'
 import { useView } from '../staff/view.ts'
+import type { LessonApp } from '../../lesson/stores/ports.ts'
 
 const TITLE = 'A learner’s work'
 
@@ -36,24 +37,16 @@ const Failed = ({ classId, problem }: { classId: string; problem: string }) => (
 )
 
 function Replayed({ classId, lesson, replay }: { classId: string; lesson: string; replay: Replay }) {
-  const app = useAppStores()
+  const app = useAppStores<LessonApp>()
   const school = useSchool()
   const open = useCallback(async () => {
     await awaitClassLesson(school, lesson)
     return openReplay(app, lesson, replay)
   }, [app, school, lesson, replay])
-  const about = useMemo(() => <About classId={classId} replay={replay} />, [classId, replay])
-  const page = useCallback(async () => {
-    const { default: LessonPage } = await import('../../shell/lab-page/LessonPage.tsx')
-    return { default: () => <LessonPage aboutShared={about} /> }
-  }, [about])
   return (
-    <Opened
-      title={TITLE}
-      open={open}
-      page={page}
-      failed={({ message }) => <Failed classId={classId} problem={message} />}
-    />
+    <Opened title={TITLE} open={open} failed={({ message }) => <Failed classId={classId} problem={message} />}>
+      {(Page) => <Page aboutShared={<About classId={classId} replay={replay} />} />}
+    </Opened>
   )
 }
 

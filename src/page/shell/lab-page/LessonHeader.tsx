@@ -19,13 +19,15 @@ import { ChecksPassed } from './ChecksPassed.tsx'
 import { ControlsSwitch } from './ControlsSwitch.tsx'
 import { RunControls } from '../../workbench/RunControls.tsx'
 import { lazyPart } from '../../design/lazy.tsx'
+import type { ProjectStores } from '../../playground/stores/types.ts'
+import type { SittingStores } from '../../sittings/stores/state.ts'
 import styles from '../../workbench/Header.module.css'
 
 const ProjectHeader = lazyPart(() => import('../../playground/ProjectHeader.tsx'))
 
 export function LessonHeader() {
   const lesson = useLesson()
-  const { sitting, playground, shared } = useLessonStores()
+  const { sitting, playground, shared } = useLessonStores<ProjectStores & SittingStores>()
   const { school, platform } = useAppStores()
   const { handIn } = useSchoolSlots()
   const day = sitting?.getState().record.day

@@ -1,4 +1,4 @@
-import { Suspense, useEffect, type ReactNode } from 'react'
+import { Suspense, useEffect, useMemo } from 'react'
 import { pageTimers } from '../../shared/hooks.tsx'
 import { useLesson, useLessonStores } from '../../lab/index.ts'
 import { watchAttention } from '../../shared/detect-unattended.ts'
@@ -13,28 +13,15 @@ import { useTitle } from '../../shared/use-title.ts'
 import styles from '../../workbench/Page.module.css'
 import { PARTS } from './parts.ts'
 import { useMetControls } from '../../workbench/introduced-controls.ts'
-import type { WorkbenchParts } from '../../workbench/parts.ts'
 import { Workbench } from '../../workbench/Workbench.tsx'
 import { lazyOptional, lazyPart } from '../../design/lazy.tsx'
+import type { LabPageProps } from '../../workbench/Opened.tsx'
 
 const SharedBanner = lazyPart(() => import('../../workbench/share/SharedBanner.tsx'))
 const Introductions = lazyOptional(() => import('./introductions/Introductions.tsx'), 'Some controls')
 
-interface LessonPageProps {
-  /** Says whose run this is, in place of the banner's own words. */
-  aboutShared?: ReactNode
-  /** Takes the place of the banner's buttons. */
-  sharedActions?: ReactNode
-  header?: ReactNode
-  parts?: WorkbenchParts
-}
-
-export default function LessonPage({
-  aboutShared,
-  sharedActions,
-  header = <LessonHeader />,
-  parts = PARTS,
-}: LessonPageProps) {
+export default function LessonPage({ aboutShared, sharedActions, header, banner, changeParts }: LabPageProps) {
+  const parts = useMemo(() => changeParts?.(PARTS) ?? PARTS, [changeParts])
   const { shared } = useLessonStores()
   const { id, title } = useLesson()
   useTitle(title)
@@ -48,7 +35,8 @@ export default function LessonPage({
   return (
     <LessonCommands>
       <div className={styles.page}>
-        {header}
+        {header ?? <LessonHeader />}
+        {banner}
         {shared !== null && (
           <Suspense>
             <SharedBanner shared={shared} about={aboutShared} actions={sharedActions} />
@@ -74,7 +62,7 @@ function useAnnouncements(): void {
   useEffect(() => {
     let started: Promise<() => void> | undefined
     const cancel = whenIdle(() => {
-      started = import('../../workbench/announce-lab.ts').then(
+      started = import('./announce-lab.ts').then(
         ({ announceLab }) => announceLab(stores),
         // If this cannot be loaded, neither can the lab, which reports it.
         () => () => {},

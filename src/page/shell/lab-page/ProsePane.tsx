@@ -11,6 +11,8 @@ import { Prose } from '../../lesson/Prose.tsx'
 import { useReadingPlace } from '../../lesson/reading-place.ts'
 import { ReportLink } from '../../lesson/ReportLink.tsx'
 import { lazyPart } from '../../design/lazy.tsx'
+import type { MilestoneStores } from '../../lesson/stores/milestones.ts'
+import type { ProjectStores } from '../../playground/stores/types.ts'
 import styles from '../../workbench/Pane.module.css'
 
 /** Most learners never open a folder of their own. */
@@ -22,7 +24,7 @@ const SitBar = lazyPart(() => import('../../sittings/SitBar.tsx'))
 const ProjectPane = lazyPart(() => import('../../playground/ProjectPane.tsx'))
 
 export function ProsePane() {
-  return useLessonStores().sitting === undefined ? (
+  return useLessonStores().kind !== 'sitting' ? (
     <TextPane />
   ) : (
     <Suspense>
@@ -32,7 +34,7 @@ export function ProsePane() {
 }
 
 function TextPane() {
-  const { folder, playground, lesson, beginnings } = useLessonStores()
+  const { folder, playground, lesson, beginnings } = useLessonStores<MilestoneStores & ProjectStores>()
   const place = useReadingPlace(lesson.id)
   // A phone shows the other notices with the code, but the lab may be waiting for an answer to this one.
   const isPhone = useIsPhone()

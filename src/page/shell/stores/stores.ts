@@ -1,144 +1,48 @@
-import type { ComponentType } from 'react'
-import type { StoreApi } from 'zustand/vanilla'
-import type { Scaffold } from '../../../contract/scaffold.ts'
-import type { PuzzleOffer } from '../../../contract/review.ts'
-import { isForClass, type Audience } from '../../../contract/lesson.ts'
-import type {
-  Folder,
-  Glossary,
-  Lesson,
-  LessonCard,
-  LessonSearchText,
-  ProseSection,
-  RunLink,
-} from '../../shared/stores/contract.ts'
-import type { Certificates } from '../../certificates/stores/open.ts'
-import type { ReminderStore } from '../../device/backup/stores/reminder.ts'
-import type { RestoreResult } from '../../device/backup/stores/types.ts'
-import type { Defences } from '../../practice/defence/stores/defences.ts'
+import { isForClass } from '../../../contract/lesson.ts'
+import type { CertificateApp } from '../../certificates/stores/open.ts'
+import type { ReminderStore, BackupApp } from '../../device/backup/stores/reminder.ts'
+import type { BackupPorts } from '../../device/backup/stores/types.ts'
+import type { DefenceApp } from '../../practice/defence/stores/defences.ts'
 import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
-import type { PlatformStore } from '../../shared/stores/learning-platform.ts'
-import type { Projects } from '../../playground/stores/types.ts'
-import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from '../../shared/stores/ports.ts'
-import { createProgress, type ProgressStore } from '../../shared/stores/progress/progress.ts'
-import type { DailyReview } from '../../practice/daily/stores/daily-review.ts'
-import type { Puzzles } from '../../practice/puzzles/stores/puzzles.ts'
-import type { SchoolClient } from '../../shared/stores/school/client.ts'
-import type { SchoolWork } from '../../shared/stores/school/work.ts'
-import { createSettings, type SettingsStore } from '../../shared/stores/settings.ts'
-import type { ExamSeat } from '../../school/stores/exam.ts'
-import type { Incident } from '../../sittings/stores/incident-history.ts'
-import type { FinishedSitting } from '../../sittings/stores/saved-sitting.ts'
-import type { Seat } from '../../sittings/stores/open.ts'
-import { noteStudyDays, readStudyDays } from '../../shared/stores/progress/study-days.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
+import type { EditorPorts, EditorApp } from '../../editor/stores/ports.ts'
+import { createProgress } from '../../shared/stores/progress/progress.ts'
+import type { ReviewApp } from '../../practice/daily/stores/daily-review.ts'
+import type { PuzzleApp } from '../../practice/puzzles/stores/puzzles.ts'
+import { createSettings } from '../../shared/stores/settings.ts'
+import type { ExamApp } from '../../school/stores/exam.ts'
+import type { SittingApp } from '../../sittings/stores/open.ts'
+import { addStudyDays, readStudyDays, toLocalDay } from '../../shared/stores/progress/study-days.ts'
+import type { Course } from '../../shared/stores/app-stores.ts'
+import type { HostPorts, HostApp } from '../../device/places/stores/hosted-lab.ts'
+import type { SelfTestPorts, SelfTestApp } from '../../device/self-test/stores/self-test.ts'
+import type { PlaygroundApp } from '../../playground/stores/ports.ts'
+import type { UnfinishedApp } from '../../course/stores/unfinished.ts'
+import type { SittingPorts } from '../../sittings/stores/ports.ts'
 
-/** The stores that exist as long as the page. */
-export interface AppStores {
-  /** The course's name; '' if it has none. */
-  title: string
-  /** Describes the course in a sentence; '' if it has no description. */
-  summary: string
-  /** The course is meant for a class, not for self-study. */
-  isForClass: boolean
-  cards: readonly LessonCard[]
-  /** The host on this machine that runs the labs, such as localhost:4180; null if this tab runs them. */
-  host: string | null
-  /** The host's full address. The page does not connect to it until the learner has agreed. */
-  hostAddress: string | null
-  /** The learning platform that has opened the page; null if the learner opened it. */
-  platform: PlatformStore | null
-  /** The school that serves the page; null on a static site. */
-  school: SchoolClient | null
-  /** Only where somebody has signed in to a school. */
-  schoolWork?: SchoolWork
-  /** The composition root adds it. Loaded when first used. */
-  dailyReview?: () => Promise<DailyReview>
-  /** The same for defences. */
-  defences?: () => Promise<Defences>
-  /** The same, if the site has puzzles. */
-  puzzles?: PuzzleOffer & { countSolved(): number; open(): Promise<Puzzles> }
-  /** The same for the pages that write lessons and open other people's. */
-  authoring?: () => Promise<{ default: ComponentType }>
-  settings: SettingsStore
-  progress: ProgressStore
-  /** Returns the page's one store that `create` makes. Its code can so load with the screens that use it. */
-  storeOf<Store>(create: (app: AppStores, ports: StorePorts) => Store): Store
-  answers: AnswerStorage | null
-  /** Whether answers, puzzles or days of study wait for room in the browser. The composition root adds it. */
-  lacksRoom?: StoreApi<boolean>
-  /** Write and restore a backup of all the learner's work. `warn` is told why a part of it could not be read. */
-  saveProgress(warn?: (problem: string) => void): Promise<string>
-  loadProgress(text: string): Promise<RestoreResult>
-  /** How safe the work is in this browser, and how much of it has no backup. Loaded when first used. */
-  reminder(): Promise<ReminderStore | null>
-  /** `link`: loads the variant of the lesson on which the link was made, instead of the learner's own. */
-  loadLesson(id: string, link?: RunLink): Promise<Lesson>
-  /** Load the texts around the lessons (glossary, openings of parts) and the text of all lessons, when first used. */
-  loadGlossary(): Promise<Glossary>
-  loadTexts(): Promise<LessonSearchText[]>
-  /** The words that a lab's Compose file may contain; null if they are not available. */
-  composeCompletions: (() => Promise<ComposeWords>) | null
-  /** Opens the learner's own work on a lesson. With a link, replays somebody's run of it read-only. */
-  openLesson(lesson: Lesson, link?: RunLink): Promise<LessonStores>
-  /** The learner's place in a drill or an exam, or in today's incident of that lesson; null for other lessons. */
-  seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
-  /** The same for an exam that the school deals to this class. */
-  examSeat(lesson: string, classId: string): Promise<ExamSeat>
-  /** The learner's last sitting of a lesson, if it was handed in. The course need not have the lesson any more. */
-  finishedSitting(lessonId: string): Promise<FinishedSitting | null>
-  /** The incidents of the day that the learner has handed in, latest first. */
-  loadIncidents(): Promise<Incident[]>
-  /** The days on which the page has seen the learner study. The dates of their results may add others. */
-  studyDays(): string[]
-  /** Makes and verifies certificates of self-study. Loaded when first used. */
-  certificates(): Promise<Certificates>
-  /** The ways to open a folder on the learner's machine. */
-  folders: FolderPicker
-  openFolder(folder: Folder): Promise<LessonStores>
-  /** The playground's projects. Loaded when first used. */
-  projects(): Promise<Projects>
-  openProject(id: string): Promise<LessonStores>
-  /** Writes the files of templates and of "Add". Loaded when first used. */
-  scaffold(): Promise<Scaffold>
-  selfTest: StorePorts['selfTest']
-  importProject: StorePorts['importProject']
-  /** Renders a README as safe HTML, in sections. */
-  renderReadme(text: string): Promise<ProseSection[]>
-  /** The lab that the host runs from its own folder; null where the page has no host. */
-  openHosted: (() => Promise<LessonStores>) | null
-  /** Opens somebody's folder or project from a link. `waits`: its lab does not start until the reader starts it. */
-  openSharedFolder(link: RunLink, how?: { waits: boolean }): Promise<LessonStores>
-  /** Reads the part of a link after /run/. Rejects with an error that has a `help`. */
-  readLink(text: string): Promise<RunLink>
-}
+export type StorePorts = EditorPorts & SittingPorts & HostPorts & SelfTestPorts & BackupPorts
 
-export interface Course {
-  title?: string
-  summary?: string
-  /** As in course.yaml. By default, a course with a title of its own is for a class. */
-  audience?: Audience | undefined
-  cards: readonly LessonCard[]
-  loadLesson(id: string, link?: RunLink): Promise<Lesson>
-  loadGlossary?(): Promise<Glossary>
-  loadTexts?(): Promise<LessonSearchText[]>
-}
+type LearningApp = ReviewApp & DefenceApp & PuzzleApp & SittingApp & CertificateApp & ExamApp
+type ToolsApp = EditorApp & PlaygroundApp & HostApp & SelfTestApp & BackupApp
+
+export type PageStores = LearningApp & ToolsApp & Pick<UnfinishedApp, 'workFinder'>
 
 /** Code that the first page does not need is loaded when first used. */
 const own = () => import('../../lesson/stores/open-lesson.ts')
 const shared = () => import('../../playground/stores/open-shared-link.ts')
 const transfer = () => import('../../device/backup/stores/progress-transfer.ts')
 
-export function createStores(course: Course, ports: StorePorts): AppStores {
+export function createStores(course: Course, ports: StorePorts): PageStores {
   const settings = createSettings(ports.settings)
-  const progress = createProgress(ports.progress, ports.now, course.cards, ports.timers)
-  noteStudyDays(progress, ports.sittings, ports.now)
+  const noteStudy = () => addStudyDays(ports.activity, [toLocalDay(ports.now())])
+  const progress = createProgress(ports.progress, ports.now, course.cards, ports.timers, noteStudy)
   /** A lesson opens only after the last one has been saved, because both may be the same lesson. */
   let closing: Promise<void> = Promise.resolve()
   /** The learner's work that a shared run's files have replaced, by lesson. It can be brought back. */
   const replaced = new Map<string, Draft>()
 
-  const whenClosed = async (open: () => Promise<LessonStores>): Promise<LessonStores> => {
+  const whenClosed = async <Stores extends LessonStores>(open: () => Promise<Stores>): Promise<Stores> => {
     await closing
     const stores = await open()
     return { ...stores, dispose: () => (closing = stores.dispose().finally(ports.runtime.release)) }
@@ -160,7 +64,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
       : async () =>
           (await import('../../device/places/stores/hosted-lab.ts')).openHosted(host, joinHost, settings, ports)
 
-  const app: AppStores = {
+  const app: PageStores = {
     title: course.title ?? '',
     summary: course.summary ?? '',
     isForClass: isForClass(course),
@@ -172,12 +76,12 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     school: ports.school ?? null,
     settings,
     progress,
-    storeOf<Store>(create: (app: AppStores, ports: StorePorts) => Store) {
+    storeOf<Store>(create: (app: PageStores, ports: BasePorts) => Store) {
       if (!late.has(create)) late.set(create, create(app, ports))
       return late.get(create) as Store
     },
     answers: ports.answers ?? null,
-    async saveProgress(warn = () => {}) {
+    async saveProgress(warn) {
       await closing
       return (await transfer()).saveProgress(backedUp, ports, warn)
     },
@@ -229,10 +133,11 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
       return { ...seat, open: (...given) => whenClosed(() => seat.open(...given)) }
     },
     finishedSitting: async (id) =>
-      new (await import('../../sittings/stores/saved-sitting.ts')).KeptSitting(ports.sittings, id).finished(),
+      new (await import('../../sittings/stores/saved-sitting.ts')).KeptSitting(ports.activity, id).finished(),
     loadIncidents: async () =>
-      (await import('../../sittings/stores/incident-history.ts')).readIncidents(ports.sittings),
-    studyDays: () => readStudyDays(ports.sittings),
+      (await import('../../sittings/stores/incident-history.ts')).readIncidents(ports.activity),
+    workFinder: async () => (await import('../../home/stores/find-work.ts')).createWorkFinder(app, ports),
+    studyDays: () => readStudyDays(ports.activity),
     certificates: async () => (await import('../../certificates/stores/open.ts')).openCertificates(course, ports),
     projects,
     scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),

@@ -1,6 +1,6 @@
 import { openDB, type DBSchema } from 'idb'
 import { connectLazily, nameDatabase } from '../../shared/stores/storage/connection.ts'
-import type { CheckpointStorage } from '../../shared/stores/storage/types.ts'
+import type { CheckpointStorage } from './ports.ts'
 
 interface Head {
   head: unknown

@@ -1,7 +1,7 @@
 import type { Refusal } from '../../../contract/saved-run.ts'
 import { SECOND } from '../../../lib/time.ts'
 import type { LabEvent, Ns, RunListener, SandboxRuntime } from '../../shared/stores/contract.ts'
-import type { CheckpointStorage } from '../../shared/stores/storage/types.ts'
+import type { CheckpointStorage } from './ports.ts'
 import { CheckpointWriter, NO_LOG, readCheckpoint, StorageRefused, type LoadedCheckpoint } from './stored-checkpoint.ts'
 
 /** The virtual time between two checkpoints, which is the most that reopening replays. */

@@ -1,18 +1,10 @@
 import type { Plan } from '../../../course/sitting/plan.ts'
-import { MS, SECOND, type Ns } from '../../../lib/time.ts'
+import { MS, SECOND } from '../../../lib/time.ts'
 import type { Clock } from './saved-sitting.ts'
+import type { Standing } from '../../course/stores/unfinished.ts'
 
 /** If no page has looked after a sitting for so many milliseconds, its tab was closed, frozen or asleep. */
 export const ASLEEP = 5000
-
-/** Where a sitting without a result stands. */
-export type Standing =
-  /** `left`: the time on its clock, in whole seconds. */
-  | { state: 'running'; left: Ns }
-  /** `pauseLeft`: the ms until the clock runs by itself; null if it never does. */
-  | { state: 'paused'; left: Ns; pauseLeft: number | null }
-  /** `ended`: it is handed in, or its time is up. `outdated`: the site lacks its edition. `unknown`: it failed to load. */
-  | { state: 'ended' | 'outdated' | 'unknown' }
 
 /** In ms; Infinity if the rules set no limit. */
 export const computePauseLeft = ({ rules: { pause } }: Plan, { paused }: Clock): number =>

@@ -5,8 +5,8 @@ import { scoreSitting } from '../../../course/sitting/score.ts'
 import { computeSittingEnd } from '../../../course/sitting/ending.ts'
 import { shareLine } from '../../../course/sitting/share-line.ts'
 import { describeEvent } from '../../../views/reducers/describe.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { Session } from './session.ts'
+import type { SittingPorts } from './ports.ts'
 
 interface Hooks {
   /** The id of the edition under which it is marked. */
@@ -27,7 +27,7 @@ export async function concludeSitting(
   session: Session,
   observations: Observations,
   { edition, onResult, isClosed }: Hooks,
-  ports: StorePorts,
+  ports: SittingPorts,
 ): Promise<void> {
   const { store } = session
   const {

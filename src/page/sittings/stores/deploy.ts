@@ -6,8 +6,8 @@ import { isDeployable } from '../../../course/sitting/rules.ts'
 import { applyEdits, computeFileEdits, type Files } from '../../shared/stores/contract.ts'
 import { filesAfter } from '../../lab/stores/run/past-run.ts'
 import { isProcessDown, prepareReload } from '../../../lab/reload/reload-plan.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { RunStore } from '../../lab/stores/run/state.ts'
+import type { LabPorts } from '../../lab/stores/ports.ts'
 
 /** The platform's files as its services have them now. */
 export const deployedFiles = ({ platform }: Plan, { actions, deployments }: Observations): Files =>
@@ -25,7 +25,7 @@ export async function deploy(
   running: Files,
   edited: Files,
   run: RunStore,
-  { runtime, newId }: Pick<StorePorts, 'runtime' | 'newId'>,
+  { runtime, newId }: Pick<LabPorts, 'runtime' | 'newId'>,
 ): Promise<{ deployed: string[]; kubectl: string[]; refused: string[] }> {
   const { services } = plan.rules
   const edits = Object.entries(computeFileEdits(running, edited))

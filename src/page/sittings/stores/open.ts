@@ -7,20 +7,18 @@ import { createChecks } from '../../lab/stores/checks.ts'
 import type { Lesson, Verdict } from '../../shared/stores/contract.ts'
 import { portsOfEdition } from '../../lab/stores/edition-ports.ts'
 import { followRuns } from '../../lab/stores/follow-runs.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
-import { autosaveWorkspace, loadDraft } from '../../lab/stores/saving/autosave.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
+import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
 import type { ProgressStore } from '../../shared/stores/progress/progress.ts'
 import { capturePassedWork } from '../../lab/stores/completed-work.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
 import { buildSharePath } from '../../workbench/share/stores/share-link.ts'
 import { addStudyDays, toLocalDay } from '../../shared/stores/progress/study-days.ts'
-import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
 import { createUi } from '../../lab/stores/ui.ts'
-import { createWorkspace, type WorkspaceStore } from '../../lab/stores/workspace.ts'
-import { readClock, type Standing } from './clock.ts'
+import type { WorkspaceStore } from '../../lab/stores/workspace.ts'
+import { readClock } from './clock.ts'
+import type { Standing } from '../../course/stores/unfinished.ts'
 import { concludeSitting } from './conclude.ts'
-import { recordIncident } from './incident-history.ts'
+import { recordIncident, type Incident } from './incident-history.ts'
 import {
   awaitsResult,
   getSittingDraftId,
@@ -31,6 +29,10 @@ import {
 } from './saved-sitting.ts'
 import { Session } from './session.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
+import type { SittingPorts } from './ports.ts'
+import { createLessonStores } from '../../lesson/stores/create-stores.ts'
+import type { SittingStores } from './state.ts'
 
 /** The candidate's latest sitting of a lesson, or that of today's incident. */
 export interface Seat {
@@ -46,13 +48,22 @@ export interface Seat {
   handInAsItStands(): void
   /** Replaces it by a new one. The incident of the day has its own seed. */
   begin(seed: number): void
-  open(): Promise<LessonStores>
+  open(): Promise<SittingStores>
 }
 
 export interface SittingContext {
   settings: SettingsStore
   progress: ProgressStore
-  ports: StorePorts
+  ports: SittingPorts
+}
+
+export interface SittingApp extends AppStores {
+  /** The learner's place in a drill or an exam, or in today's incident of that lesson; null for other lessons. */
+  seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
+  /** The learner's last sitting of a lesson, if it was handed in. The course need not have the lesson any more. */
+  finishedSitting(lessonId: string): Promise<FinishedSitting | null>
+  /** The incidents of the day that the learner has handed in, latest first. */
+  loadIncidents(): Promise<Incident[]>
 }
 
 /** An incident of yesterday can be finished for so many milliseconds after the page has last seen it. */
@@ -66,7 +77,7 @@ export async function createSeat(
   const { ports } = around
   /** [Z8] A page may stay open past midnight. */
   const today = () => (isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined)
-  const storage = new KeptSitting(ports.sittings, isDaily ? TODAY : lesson.id)
+  const storage = new KeptSitting(ports.activity, isDaily ? TODAY : lesson.id)
   const current = (): SittingSnapshot | null => {
     const kept = storage.read()
     const isOld =
@@ -129,7 +140,7 @@ export async function createSeat(
         hash: '',
         versions: versionsOf(lesson, ports),
       }
-      addStudyDays(ports.sittings, [toLocalDay(ports.now())])
+      addStudyDays(ports.activity, [toLocalDay(ports.now())])
       const replaced = storage.read()
       removeCheckpoint()
       storage.writeRecord(record)
@@ -157,7 +168,7 @@ export async function createSeat(
   }
 }
 
-const versionsOf = ({ edition }: Lesson, { versions }: StorePorts): SittingRecord['versions'] =>
+const versionsOf = ({ edition }: Lesson, { versions }: SittingPorts): SittingRecord['versions'] =>
   versions && edition ? { ...versions, edition } : undefined
 
 /** Connects a sitting to the school that deals and grades it. Returns a function that disconnects. */
@@ -170,15 +181,13 @@ export async function openSitting(
   kept: SittingSnapshot,
   { settings, progress, ports }: SittingContext,
   connect?: Connect,
-): Promise<LessonStores> {
+): Promise<SittingStores> {
   const own: Lesson = { ...lesson, id: getSittingDraftId(kept), start: plan.platform }
-  const { draft, stored, problem } = await loadDraft(own.id, ports)
-  const workspace = createWorkspace(own, draft)
-  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
-  const autosave = autosaveWorkspace(own, workspace, { stored, restored: draft !== stored, tab: ports.newId() }, ports)
+  const loaded = await loadDraft(own.id, ports)
+  const { workspace, autosave } = openWork(own, loaded, ports)
   let isClosed = false
   const onResult = async (result: SittingResult, record: SittingRecord): Promise<void> => {
-    if (record.day !== undefined) return recordIncident(ports.sittings, { day: record.day, passed: result.passed })
+    if (record.day !== undefined) return recordIncident(ports.activity, { day: record.day, passed: result.passed })
     const verdict = toSittingVerdict(result, record)
     await progress
       .getState()
@@ -205,7 +214,7 @@ export async function openSitting(
     },
     ports,
   )
-  const disconnect = connect?.(session, workspace, draft !== null)
+  const disconnect = connect?.(session, workspace, loaded.draft !== null)
   const run = session.run.store
   const checks = createChecks(
     { lesson, files: () => workspace.getState().files, checks: () => ({}), onVerdict: () => {} },
@@ -213,28 +222,21 @@ export async function openSitting(
   )
   const ui = createUi()
   const unsubscribe = followRuns(run, checks.store, ui)
-  return {
+  const dispose = (): void => {
+    isClosed = true
+    disconnect?.()
+    for (const stop of unsubscribe) stop()
+    session.dispose()
+    checks.dispose()
+  }
+  return createLessonStores({ run: session.run, checks, ui, ports, dispose }, settings, {
+    kind: 'sitting',
     lesson,
     workspace,
     autosave,
-    run,
-    checks: checks.store,
-    ui,
     sitting: session.store,
-    shared: null,
-    folder: null,
-    terminal: lazyTerminal(run, workspace, settings, ports, null),
-    project: () => ports.projectOf(lesson, { ...workspace.getState().files }),
     share: (options) => buildSharePath(lesson, run.getState(), ui.getState(), ports, options),
-    async dispose() {
-      isClosed = true
-      disconnect?.()
-      for (const stop of unsubscribe) stop()
-      session.dispose()
-      checks.dispose()
-      await autosave.dispose()
-    },
-  }
+  })
 }
 
 /** For the learner's progress, a sitting is one check: it is passed or not. */

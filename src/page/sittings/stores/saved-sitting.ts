@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import { sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
-import type { SittingStorage } from '../../shared/stores/ports.ts'
+import type { ActivityStorage } from '../../shared/stores/ports.ts'
 
 export const clockSchema = z.object({
   /** Virtual ns that the sitting has reached. */
@@ -45,10 +45,10 @@ export interface FinishedSitting {
  * be long.
  */
 export class KeptSitting {
-  readonly #storage: SittingStorage
+  readonly #storage: ActivityStorage
   readonly name: string
 
-  constructor(storage: SittingStorage, name: string) {
+  constructor(storage: ActivityStorage, name: string) {
     this.#storage = storage
     this.name = name
   }

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import { MAX_REPORT_LINE_LENGTH, type SittingRecord } from '../../../contract/sitting.ts'
 import { UPDATED } from '../../../lib/site-update.ts'
-import { MS, SECOND } from '../../../lib/time.ts'
+import { MS, SECOND, type Ns } from '../../../lib/time.ts'
 import { withManifests } from '../../../course/sitting/cluster.ts'
 import { Observations } from '../../../course/sitting/observations.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
@@ -13,11 +13,9 @@ import {
   isSameContent,
   type FileEdits,
   type LabEvent,
-  type Ns,
   type Pace,
 } from '../../shared/stores/contract.ts'
 import { onChange } from '../../lab/stores/follow-runs.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import type { Replay } from '../../lab/stores/run/request.ts'
 import { isLive, type RunState } from '../../lab/stores/run/state.ts'
 import { createRun, type RunControl } from '../../lab/stores/run/index.ts'
@@ -32,6 +30,7 @@ import { failureNotice, frozenNotice, replayNotice } from './replay-notice.ts'
 import { canWriteReport, type Phase, type SittingState, type SittingStore } from './state.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 import { isMachineFailure } from '../../../contract/machine-failure.ts'
+import type { SittingPorts } from './ports.ts'
 
 /** The most milliseconds between two saves of the clock. */
 const TICK = 500
@@ -59,7 +58,7 @@ export class Session {
   readonly store: SittingStore
   readonly run: RunControl
   readonly #inputs: Inputs
-  readonly #ports: StorePorts
+  readonly #ports: SittingPorts
   /** The run's own actions. Those in its store are replaced by guarded ones. */
   readonly #free: Pick<RunState, 'start' | 'stop' | 'send' | 'setPace'>
   readonly #replay: Replay
@@ -79,7 +78,7 @@ export class Session {
   #deploying: readonly string[] = []
   #cancelTick = (): void => {}
 
-  constructor(inputs: Inputs, ports: StorePorts) {
+  constructor(inputs: Inputs, ports: SittingPorts) {
     const {
       plan,
       kept: { record, clock },

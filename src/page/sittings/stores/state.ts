@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Moment, Report, SittingRecord, SittingResult } from '../../../contract/sitting.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
 import type { FileContent, Ns } from '../../shared/stores/contract.ts'
+import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 
 /**
  * `catching-up`: the lab runs as fast as it can to where the sitting is. `hands-off`: it runs on by itself after
@@ -67,6 +68,11 @@ export interface SittingState {
 }
 
 export type SittingStore = StoreApi<SittingState>
+
+export interface SittingStores extends LessonStores {
+  /** Only during and after a drill or an exam. */
+  sitting?: SittingStore
+}
 
 /** [Z21] A tab that waits for another has an old record, which it must not store. */
 export const canWriteReport = ({ record, phase }: SittingState): boolean =>

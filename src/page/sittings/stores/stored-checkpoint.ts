@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import { savedRunSchema, type StoredRun } from '../../../contract/saved-run.ts'
 import { gunzip, gzip } from '../../../lib/gzip.ts'
 import type { LabEvent, Run } from '../../shared/stores/contract.ts'
-import type { CheckpointStorage } from '../../shared/stores/storage/types.ts'
+import type { CheckpointStorage } from './ports.ts'
 
 /** The most bytes that the checkpoint of a sitting takes in the browser's storage. */
 const MAX_CHECKPOINT_BYTES = 400e6

@@ -1,4 +1,4 @@
-import type { AppStores } from '../../shell/stores/stores.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
 import type { LessonStores } from '../../lab/index.ts'
 import { BOUNDARIES, CODE_SHARE, ENLARGE_KEYS, isTextFolded } from '../layout.ts'
 import { releaseLayout, switchLayout } from '../layout-mode.ts'

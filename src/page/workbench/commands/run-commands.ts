@@ -1,7 +1,7 @@
 import type { LessonStores, RunState } from '../../lab/index.ts'
 import { heldBackText } from '../held-back-text.ts'
 import { whenUp } from '../wait-for-service.ts'
-import type { ShowToast } from './undo.ts'
+import type { ShowToast } from '../../shared/command.ts'
 
 /** Applies the edits to the running lab at once, and reports their effect. `say` returns a way to correct its words. */
 export async function applyEditsNow(

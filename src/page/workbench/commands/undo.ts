@@ -1,8 +1,6 @@
 import type { Loss } from '../../lab/index.ts'
 import { undoLoss, type UndoableWorkspace as Workspace } from '../../lab/stores/undo-loss.ts'
-
-/** Shows a short message about what was done, with a button for the next action. */
-export type ShowToast = (words: string, action?: { title: string; run(): void }) => void
+import type { ShowToast } from '../../shared/command.ts'
 
 /** Deletes a file or a folder, and says how to get it back. */
 export function deleteFile(workspace: Workspace, path: string, tell: ShowToast): void {

@@ -1,7 +1,6 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react'
 import { Columns2, Copy, Ellipsis, FilePlus, Lock, Pencil, PencilLine, Trash2 } from 'lucide-react'
-import { isWithin } from '../../shared/stores/files.ts'
-import { computeFileEdits } from '../../../contract/files.ts'
+import { isWithin, computeFileEdits } from '../../shared/stores/files.ts'
 import { createCountsTest } from '../../../contract/learner-files.ts'
 import { plural } from '../../../lib/plural.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../lab/index.ts'

@@ -2,7 +2,8 @@ import { toFileContent, type FileEdits } from '../../../contract/files.ts'
 import { LIMITS } from '../../../contract/limits.ts'
 import { pathProblem } from '../../shared/stores/files.ts'
 import { canEdit, type WorkspaceStore } from '../../lab/stores/workspace.ts'
-import { offerUndo, type ShowToast } from '../commands/undo.ts'
+import { offerUndo } from '../commands/undo.ts'
+import type { ShowToast } from '../../shared/command.ts'
 
 /** Opens the browser's file chooser. */
 export function pickFiles(onPick: (files: File[]) => void): void {

@@ -1,4 +1,4 @@
-import type { AppStores } from '../../shell/stores/stores.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
 import type { LessonStores } from '../../lab/index.ts'
 import type { Command } from '../../shared/command.ts'
 import { bufferTyping } from '../../shared/early-input.ts'

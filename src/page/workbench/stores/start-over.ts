@@ -1,8 +1,8 @@
 import { computeFileEdits } from '../../shared/stores/files.ts'
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import type { LessonProgress } from '../../shared/stores/ports.ts'
 import { aidOfNextPass, NOTHING, type ProgressStore } from '../../shared/stores/progress/progress.ts'
 import { keepReplaced } from '../versions/stores/keep-replaced.ts'
+import type { VersionedStores } from '../versions/stores/versions.ts'
 
 /** Whether only starting over lets the learner's next pass count as one without the solution. */
 export const needsFreshStart = (progress: LessonProgress | undefined): boolean => aidOfNextPass(progress) !== 'none'
@@ -12,7 +12,7 @@ export const needsFreshStart = (progress: LessonProgress | undefined): boolean =
  * lasts unless they undo it, which they can while the workspace is open.
  */
 export function startOver(
-  { lesson: { id: lessonId }, workspace, ui, versions }: LessonStores,
+  { lesson: { id: lessonId }, workspace, ui, versions }: VersionedStores,
   progress: ProgressStore,
   now: number,
   replace: () => void,

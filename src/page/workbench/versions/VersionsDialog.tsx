@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { canEdit, useLessonStores, useWorkspace } from '../../lab/index.ts'
 import { MAX_VERSIONS } from './stores/merge.ts'
-import type { VersionsStore } from './stores/versions.ts'
+import type { VersionsStore, VersionedStores } from './stores/versions.ts'
 import { plainToast } from '../../design/index.ts'
 import { restoreVersion } from './restore.ts'
 import { VersionBrowser } from './VersionBrowser.tsx'
@@ -11,7 +11,7 @@ const LIMIT = `Every Check keeps a version. This lesson keeps the latest ${MAX_V
 
 /** [U59] Lists the versions that Check has kept, and compares one of them with the learner's present files. */
 export default function VersionsDialog({ onClose }: { onClose(): void }) {
-  const { versions } = useLessonStores()
+  const { versions } = useLessonStores<VersionedStores>()
   const [store, setStore] = useState<VersionsStore | null>(null)
   useEffect(() => {
     versions?.()

@@ -1,11 +1,11 @@
-import type { LessonStores } from '../../lab/index.ts'
 import type { Version } from './stores/types.ts'
-import type { VersionsStore } from './stores/versions.ts'
-import { offerUndo, type ShowToast } from '../commands/undo.ts'
+import type { VersionsStore, VersionedStores } from './stores/versions.ts'
+import { offerUndo } from '../commands/undo.ts'
+import type { ShowToast } from '../../shared/command.ts'
 
 /** Restores a version, and offers to undo that. `name`: what to call it, such as "your last passing version". */
 export function restoreVersion(
-  stores: LessonStores,
+  stores: VersionedStores,
   store: VersionsStore,
   version: Version,
   name: string,
@@ -22,7 +22,7 @@ export function restoreVersion(
 }
 
 /** [U59] "Back to my last passing version" */
-export async function restoreLastPassing(stores: LessonStores, tell: ShowToast): Promise<void> {
+export async function restoreLastPassing(stores: VersionedStores, tell: ShowToast): Promise<void> {
   const store = await stores.versions!()
   await store.getState().load()
   const version = store.getState().versions.find(({ outcome }) => outcome === 'passed')

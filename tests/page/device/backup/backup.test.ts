@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { NO_REPORT, type SittingRecord } from '../../../../src/contract/sitting.ts'
 import { isReminderDue } from '../../../../src/page/device/backup/stores/reminder.ts'
 import type { BackupStorage } from '../../../../src/page/device/backup/stores/types.ts'
-import { createStores } from '../../../../src/page/shell/stores/stores.ts'
-import type { StorePorts } from '../../../../src/page/shared/stores/ports.ts'
+import { createStores, type StorePorts } from '../../../../src/page/shell/stores/stores.ts'
 import type { StorageRisk } from '../../../../src/page/shared/stores/storage/durability.ts'
 import { readProgress } from '../../../../src/page/device/backup/stores/progress-file.ts'
 import { KeptSitting, type Clock } from '../../../../src/page/sittings/stores/saved-sitting.ts'
@@ -38,7 +37,7 @@ function open(risk: StorageRisk = 'best-effort') {
     answers: { read: (id) => [...(answers.get(id) ?? [])], write: (id, given) => Boolean(answers.set(id, given)) },
   }
   const app = createStores({ cards: [lesson], loadLesson: async () => lesson }, ports)
-  const exam = new KeptSitting(ports.sittings, EXAM)
+  const exam = new KeptSitting(ports.activity, EXAM)
   function sit(record: Partial<SittingRecord> = {}, clock: Partial<Clock> = {}): void {
     const drawn = { format: 'faultline-sitting', version: 1, lesson: EXAM, edition: 'e', seed: 7 } as const
     exam.writeRecord({ ...drawn, commands: [], handedIn: null, report: NO_REPORT, hash: '', ...record })
@@ -56,7 +55,7 @@ async function withEverything() {
   here.type(lesson.id, 'lesson')
   here.sit()
   here.type(`${EXAM}@first`, 'not deployed')
-  here.ports.sittings.write('incidents', [{ day: '2026-12-19', passed: true }])
+  here.ports.activity.write('incidents', [{ day: '2026-12-19', passed: true }])
   here.answers.set(lesson.id, ['0 open Yes'])
   here.variants.set(lesson.id, 2)
   here.ports.solvedPuzzles!.add(['lost-update'])
@@ -201,7 +200,7 @@ describe('[K19] restoring', () => {
 
   it('says if the browser has no room', async () => {
     const other = open()
-    other.ports.sittings.write = () => false
+    other.ports.activity.write = () => false
     const said = await other.restore(await (await withEverything()).app.saveProgress())
     expect(said[0]).toMatch(/^Some of the backup could not be restored\. .* full/)
     expect(said.join()).not.toMatch(/sitting|incident/)

@@ -53,7 +53,7 @@ const app = createStores(
     renderReadme: async () => [],
     tabs: { post() {}, listen: () => () => {} },
     progress: { load: async () => [], update: async () => {} },
-    sittings: { read: () => null, write: () => false },
+    activity: { read: () => null, write: () => false },
     settings: {
       read: () => ({}),
       write() {},

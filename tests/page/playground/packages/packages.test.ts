@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { readLink } from '../../../../src/contract/link-encoding.ts'
 import type { PackageInstaller } from '../../../../src/contract/packages.ts'
 import { createStores } from '../../../../src/page/shell/stores/stores.ts'
-import type { LessonStores } from '../../../../src/page/lab/stores/lesson-stores.ts'
 import { fakeBrowser, lesson, settle } from '../../fakes.ts'
+import type { ProjectStores } from '../../../../src/page/playground/stores/types.ts'
 
 const LIST = 'orders/requirements.txt'
 
@@ -37,8 +37,8 @@ async function opened(list: string) {
   return { app, tab, stores, calls }
 }
 
-const promptIn = ({ packages }: LessonStores) => packages!.getState().prompt
-async function install({ packages }: LessonStores): Promise<void> {
+const promptIn = ({ packages }: ProjectStores) => packages!.getState().prompt
+async function install({ packages }: ProjectStores): Promise<void> {
   await packages!.getState().install()
   await settle()
 }

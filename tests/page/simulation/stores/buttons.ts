@@ -3,11 +3,12 @@ import { getFileText } from '../../../../src/contract/files.ts'
 import { giveHelp } from '../../../../src/page/lesson/help/stores/give-help.ts'
 import { findCurrentFailure, findNextHelp } from '../../../../src/page/lesson/help/stores/help-steps.ts'
 import { isLive } from '../../../../src/page/lab/stores/run/state.ts'
-import type { AppStores } from '../../../../src/page/shell/stores/stores.ts'
-import type { LessonStores } from '../../../../src/page/lab/stores/lesson-stores.ts'
+import type { PageStores } from '../../../../src/page/shell/stores/stores.ts'
 import { confirmSolution, declineSolution } from '../../../../src/page/lesson/stores/solution-question.ts'
 import type { Button, Screen } from '../browser.ts'
 import { SOLVED } from './lab.ts'
+import type { ProjectStores } from '../../../../src/page/playground/stores/types.ts'
+import type { SittingStores } from '../../../../src/page/sittings/stores/state.ts'
 
 export type Buttons = Partial<Record<Button, () => unknown>>
 
@@ -18,7 +19,7 @@ export interface Question {
 }
 type Ask = (question: Question) => void
 
-function listLessonButtons(app: AppStores, stores: LessonStores): Buttons {
+function listLessonButtons(app: PageStores, stores: ProjectStores & SittingStores): Buttons {
   const { lesson, workspace, checks, ui } = stores
   const state = checks.getState()
   const failure = findCurrentFailure(lesson, state, undefined)
@@ -31,14 +32,14 @@ function listLessonButtons(app: AppStores, stores: LessonStores): Buttons {
   }
 }
 
-function listLabButtons({ run, ui }: LessonStores): Buttons {
+function listLabButtons({ run, ui }: ProjectStores & SittingStores): Buttons {
   const state = run.getState()
   const first = state.events.find(({ kind }) => kind === 'command')
   if (isLive(state)) return first ? { rewind: () => ui.setState({ cursor: first.t }) } : {}
   return { run: state.start }
 }
 
-function listSittingButtons({ sitting, run }: LessonStores, ask: Ask): Buttons {
+function listSittingButtons({ sitting, run }: ProjectStores & SittingStores, ask: Ask): Buttons {
   const state = sitting!.getState()
   if (state.phase === 'paused') return { resume: () => state.resume() }
   if (state.phase === 'stuck') return { run: run.getState().start }
@@ -47,7 +48,7 @@ function listSittingButtons({ sitting, run }: LessonStores, ask: Ask): Buttons {
   return { 'hand in': handIn, ...(state.pauseLeft !== 0 && { pause: () => state.pause() }) }
 }
 
-export function listDeskButtons(app: AppStores, stores: LessonStores, ask: Ask): Buttons {
+export function listDeskButtons(app: PageStores, stores: ProjectStores & SittingStores, ask: Ask): Buttons {
   if (stores.ui.getState().solutionQuestion)
     return { confirm: () => confirmSolution(app, stores), cancel: () => declineSolution(stores) }
   const { autosave, workspace, sitting, playground } = stores
@@ -63,7 +64,7 @@ export function listDeskButtons(app: AppStores, stores: LessonStores, ask: Ask):
   }
 }
 
-export function listAccountButtons({ school, schoolWork: work }: AppStores, ask: Ask): Buttons {
+export function listAccountButtons({ school, schoolWork: work }: PageStores, ask: Ask): Buttons {
   if (!school || !work) return {}
   async function erase(agreed: readonly string[] = []): Promise<void> {
     const onlyHere = await work!.onlyHere()

@@ -7,36 +7,37 @@ import { composeApp } from '../../../../src/page/shell/composition-root.ts'
 import { openSchool } from '../../../../src/page/school/adapters/open.ts'
 import type { Authoring } from '../../../../src/page/authoring/stores/authoring.ts'
 import { canEdit } from '../../../../src/page/lab/stores/workspace.ts'
-import { hasPassed } from '../../../../src/page/shared/stores/progress/progress.ts'
+import { hasPassed } from '../../../../src/page/lab/stores/checks.ts'
 import { isLive } from '../../../../src/page/lab/stores/run/state.ts'
-import type { AppStores } from '../../../../src/page/shell/stores/stores.ts'
-import type { LessonStores } from '../../../../src/page/lab/stores/lesson-stores.ts'
 import type { Session } from '../../../../src/page/shared/stores/school/client.ts'
 import type { Seat } from '../../../../src/page/sittings/stores/open.ts'
-import { unfinishedOf } from '../../../../src/page/course/stores/unfinished/unfinished.ts'
+import { unfinishedOf } from '../../../../src/page/course/stores/unfinished.ts'
 import type { Button, Person, Place, Screen } from '../browser.ts'
 import { listAccountButtons, listDeskButtons, type Buttons, type Question } from './buttons.ts'
 import { killSandbox } from './lab.ts'
 import { site } from './stand-ins.ts'
+import type { ProjectStores } from '../../../../src/page/playground/stores/types.ts'
+import type { SittingStores } from '../../../../src/page/sittings/stores/state.ts'
+import type { ComposedStores } from '../../../../src/page/shell/OtherPages.tsx'
 
 /** The questions in the lessons' text. */
 const isAsked = async (): Promise<boolean> => true
 
 interface View {
   place: Place
-  stores?: LessonStores
+  stores?: ProjectStores & SittingStores
   /** Set while a sitting's conditions are shown. */
   seat?: Seat
   question?: Question | undefined
 }
 
 export class Page {
-  readonly #app: AppStores
+  readonly #app: ComposedStores
   /** Null while a place is being opened. */
   #view: View | null = null
   #visits = 0
 
-  constructor(app: AppStores) {
+  constructor(app: ComposedStores) {
     this.#app = app
     void app.progress.getState().load()
     addEventListener('focus', () => void app.progress.getState().refresh())

@@ -3,8 +3,7 @@ import type { Lesson } from '../../../../src/contract/lesson.ts'
 import type { Location } from '../../../../src/contract/location.ts'
 import type { Authoring } from '../../../../src/page/authoring/stores/authoring.ts'
 import type { Library } from '../../../../src/page/authoring/stores/library.ts'
-import type { AppStores } from '../../../../src/page/shell/stores/stores.ts'
-import type { StorePorts } from '../../../../src/page/shared/stores/ports.ts'
+import type { PageStores, StorePorts } from '../../../../src/page/shell/stores/stores.ts'
 import type { Site } from './site.ts'
 
 declare const SITE: Site
@@ -31,7 +30,7 @@ export async function locateInPage(): Promise<Location> {
   return { places: [{ target, bypassed: [], inSolution: target.name, lines }], checks: [], changed: {} }
 }
 
-export async function authoringPages(app: AppStores, ports: StorePorts): Promise<Authoring> {
+export async function authoringPages(app: PageStores, ports: StorePorts): Promise<Authoring> {
   const { createAuthoring } = await import('../../../../src/page/authoring/stores/authoring.ts')
   const { around } = SITE
   const library: Library = {

@@ -2,9 +2,9 @@ import { loadDraft } from '../../../lab/stores/saving/autosave.ts'
 import { hasSameEdits } from '../../../lab/stores/saving/journal-steps.ts'
 import { replaceDraft } from '../../../lab/stores/saving/replace-draft.ts'
 import type { Draft } from '../../../shared/stores/storage/types.ts'
-import type { LessonProgress, StorePorts } from '../../../shared/stores/ports.ts'
+import type { LessonProgress, BasePorts } from '../../../shared/stores/ports.ts'
 
-export type DraftPorts = Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'newId'>
+export type DraftPorts = Pick<BasePorts, 'drafts' | 'journal' | 'tabs' | 'newId'>
 
 export const STORAGE_FULL_MESSAGE = 'The browser’s storage for this site is full or blocked.'
 

@@ -5,12 +5,12 @@ import { backUpProjects, restoreProject } from './projects.ts'
 import { backUpSettings, restoreSettings } from './settings.ts'
 import { backUpSitting, getSittingName, restoreSitting } from './sittings.ts'
 import { TODAY } from '../../../sittings/stores/saved-sitting.ts'
-import type { RestoreResult } from './types.ts'
+import type { RestoreResult, BackupPorts } from './types.ts'
 import { keepAsVersion, restoreVersions } from './versions.ts'
 import type { LessonCard } from '../../../shared/stores/contract.ts'
 import { toDraftId } from '../../../playground/stores/ids.ts'
 import type { Projects } from '../../../playground/stores/types.ts'
-import type { LessonProgress, StorePorts } from '../../../shared/stores/ports.ts'
+import type { LessonProgress } from '../../../shared/stores/ports.ts'
 import { readProgress, writeProgress, type ProgressFile } from './progress-file.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { isSharedLessonId } from '../../../shared/stores/reserved-lesson-ids.ts'
@@ -29,7 +29,7 @@ interface App {
 const isLesson = (id: string): boolean => id.includes('/') && !id.includes('@') && !id.startsWith(toDraftId(''))
 
 /** [K18] Returns all of the learner's work as the text of a backup. `warn` is told why a part could not be read. */
-export async function saveProgress(app: App, ports: StorePorts, warn: (problem: string) => void): Promise<string> {
+export async function saveProgress(app: App, ports: BackupPorts, warn = (_problem: string) => {}): Promise<string> {
   const [browser, drafted] = await Promise.all([ports.backups?.(), ports.drafts.ids?.().catch(() => [])])
   const ids = [...new Set([...app.cards.map(({ id }) => id), ...(drafted ?? []), ...(browser?.names() ?? [])])]
   const lessons = ids.filter(isLesson)
@@ -52,8 +52,8 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
     versions: versions ?? [],
     projects: projects ?? [],
     sittings: sittings.filter((sitting) => sitting !== null),
-    incidents: readIncidents(ports.sittings),
-    studyDays: readStudyDays(ports.sittings),
+    incidents: readIncidents(ports.activity),
+    studyDays: readStudyDays(ports.activity),
     puzzles: ports.solvedPuzzles?.read() ?? [],
     answers: lessons.flatMap((lessonId) => {
       const answers = ports.answers?.read(lessonId) ?? []
@@ -73,14 +73,14 @@ const differsFrom = (byLesson: Readonly<Record<string, LessonProgress>>, one: Le
   canonicalJson(one) !== canonicalJson(byLesson[one.lessonId])
 
 /** Other tabs may have stored results since this one read them. */
-async function readOtherTabs({ progress }: App, ports: StorePorts): Promise<void> {
+async function readOtherTabs({ progress }: App, ports: BackupPorts): Promise<void> {
   const { byLesson, merge } = progress.getState()
   const stored = await ports.progress.load().catch(() => [])
   await merge(stored.filter((one) => differsFrom(byLesson, one)))
 }
 
 /** [K19] Merges a backup into this browser's work, and replaces none of that. Rejects if the text is not a backup. */
-export async function loadProgress(text: string, app: App, ports: StorePorts): Promise<RestoreResult> {
+export async function loadProgress(text: string, app: App, ports: BackupPorts): Promise<RestoreResult> {
   const file = readProgress(text)
   const { lessons, drafts } = file
   const named = new Set([...lessons, ...drafts].map(({ lessonId }) => lessonId))
@@ -121,15 +121,15 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   })
   await each(file.incidents, (incident) => {
     const has = () =>
-      readIncidents(ports.sittings).some((own) => own.day === incident.day && own.passed >= incident.passed)
+      readIncidents(ports.activity).some((own) => own.day === incident.day && own.passed >= incident.passed)
     if (has()) return
-    recordIncident(ports.sittings, incident)
+    recordIncident(ports.activity, incident)
     if (!has()) throw new Error(STORAGE_FULL_MESSAGE)
     restored.incidents++
   })
-  const daysBefore = readStudyDays(ports.sittings).length
-  if (!addStudyDays(ports.sittings, file.studyDays)) restored.problem = STORAGE_FULL_MESSAGE
-  restored.studyDays = readStudyDays(ports.sittings).length - daysBefore
+  const daysBefore = readStudyDays(ports.activity).length
+  if (!addStudyDays(ports.activity, file.studyDays)) restored.problem = STORAGE_FULL_MESSAGE
+  restored.studyDays = readStudyDays(ports.activity).length - daysBefore
   const solved = new Set(ports.solvedPuzzles?.read())
   restored.puzzles = new Set(file.puzzles.filter((id) => !solved.has(id))).size
   if (restored.puzzles > 0 && !ports.solvedPuzzles?.add(file.puzzles)) restored.problem = STORAGE_FULL_MESSAGE

@@ -1,7 +1,7 @@
 import { computeFileEdits } from '../../../shared/stores/files.ts'
 import type { Project, Projects } from '../../../playground/stores/types.ts'
 import { tidyName } from '../../../playground/stores/projects.ts'
-import type { RunLinks } from '../../../shared/stores/ports.ts'
+import type { RunLinks } from '../../../lab/stores/ports.ts'
 import type { RestoreResult } from './types.ts'
 
 /** Returns all projects with their current files. */

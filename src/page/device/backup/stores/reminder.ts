@@ -1,7 +1,16 @@
 import * as z from 'zod/mini'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { StorageState } from '../../../shared/stores/storage/durability.ts'
-import type { BackupStorage } from './types.ts'
+import type { BackupStorage, RestoreResult } from './types.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
+
+export interface BackupApp extends AppStores {
+  /** Write and restore a backup of all the learner's work. `warn` is told why a part of it could not be read. */
+  saveProgress(warn?: (problem: string) => void): Promise<string>
+  loadProgress(text: string): Promise<RestoreResult>
+  /** How safe the work is in this browser, and how much of it has no backup. Loaded when first used. */
+  reminder(): Promise<ReminderStore | null>
+}
 
 /** Times are in ms since 1970, and 0 means never. */
 const logSchema = z.object({

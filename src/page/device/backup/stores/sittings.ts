@@ -1,17 +1,17 @@
 import { REPORT_LINES, type SittingRecord } from '../../../../contract/sitting.ts'
 import type { BackedUpSitting } from './progress-file.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { getSittingDraftId, KeptSitting, TODAY } from '../../../sittings/stores/saved-sitting.ts'
 import { STORAGE_FULL_MESSAGE, readDraft, restoreDraft, type DraftPorts } from './drafts.ts'
 import type { SittingOutcome } from './types.ts'
+import type { BasePorts } from '../../../shared/stores/ports.ts'
 
-type Ports = DraftPorts & Pick<StorePorts, 'sittings'>
+type Ports = DraftPorts & Pick<BasePorts, 'activity'>
 
 export const getSittingName = ({ day, lesson }: SittingRecord): string => (day === undefined ? lesson : TODAY)
 
 /** Returns a sitting with its clock and the files in its editor; null if there is none. */
 export async function backUpSitting(name: string, ports: Ports, warn: (problem: string) => void) {
-  const storage = new KeptSitting(ports.sittings, name)
+  const storage = new KeptSitting(ports.activity, name)
   const kept = storage.read()
   if (kept === null) return null
   const draft = await readDraft(getSittingDraftId(kept), ports, warn)
@@ -25,7 +25,7 @@ export async function backUpSitting(name: string, ports: Ports, warn: (problem: 
  */
 export async function restoreSitting(theirs: BackedUpSitting, ports: Ports): Promise<SittingOutcome | null> {
   const { record, draft } = theirs
-  const storage = new KeptSitting(ports.sittings, getSittingName(record))
+  const storage = new KeptSitting(ports.activity, getSittingName(record))
   const own = storage.read()
   const isSame = own?.clock.draft === theirs.clock.draft
   if (own === null) {

@@ -1,5 +1,7 @@
 import type { StorageState } from '../../../shared/stores/storage/durability.ts'
 import type { VariantStorage } from '../../../shared/stores/storage/types.ts'
+import type { PlaygroundPorts } from '../../../playground/stores/ports.ts'
+import type { PuzzlePorts } from '../../../practice/puzzles/stores/puzzles.ts'
 
 /** What backups need of the browser, beyond the storage that lessons use. */
 export interface BackupStorage {
@@ -43,3 +45,8 @@ export interface RestoreResult {
 
 /** `own-files`: a running sitting was brought up to date, but its editor still has this browser's files. */
 export type SittingOutcome = 'finished' | 'running' | 'own-files' | 'kept'
+
+export interface BackupPorts extends PlaygroundPorts, PuzzlePorts {
+  /** Loaded when first used. Without it, a backup has only the lessons of this course, and nothing reminds of one. */
+  backups?(): Promise<BackupStorage>
+}

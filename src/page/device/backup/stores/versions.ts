@@ -1,11 +1,10 @@
 import { hasSameEdits } from '../../../lab/stores/saving/journal-steps.ts'
 import type { Draft } from '../../../shared/stores/storage/types.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { joinVersions, mergeVersions } from '../../../workbench/versions/stores/merge.ts'
-import type { LessonVersions, Version } from '../../../workbench/versions/stores/types.ts'
+import type { LessonVersions, Version, VersionPorts } from '../../../workbench/versions/stores/types.ts'
 import { STORAGE_FULL_MESSAGE } from './drafts.ts'
 
-type Ports = Pick<StorePorts, 'versionStorage' | 'now'>
+type Ports = Pick<VersionPorts, 'versionStorage' | 'now'>
 
 /** [K19] Adds to a lesson's versions. None of this browser's makes way, even beyond their limit. Returns whether any is new. */
 async function addVersions(lessonId: string, added: (own: Version[]) => Version[], ports: Ports): Promise<boolean> {

@@ -1,19 +1,33 @@
-import type { Lesson } from '../../../shared/stores/contract.ts'
-import { applyEdits } from '../../../shared/stores/files.ts'
+import { applyEdits, type Lesson } from '../../../shared/stores/contract.ts'
 import { folderToLesson } from '../../../playground/folder/stores/lesson.ts'
 import { followRuns, onChange } from '../../../lab/stores/follow-runs.ts'
 import { HOSTED_LESSON_ID } from '../../../shared/stores/reserved-lesson-ids.ts'
 import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
 import { createChecks } from '../../../lab/stores/checks.ts'
-import { NO_AUTOSAVE } from '../../../lab/stores/saving/autosave.ts'
-import type { JoinRun, StorePorts } from '../../../shared/stores/ports.ts'
+import type { JoinRun } from '../../../lab/stores/ports.ts'
 import { contextFolder } from '../../../../lab/reload/affected-services.ts'
 import { createRun } from '../../../lab/stores/run/index.ts'
 import type { SettingsStore } from '../../../shared/stores/settings.ts'
-import { lazyTerminal } from '../../../panels/terminal/stores/lazy-terminal.ts'
 import { createUi } from '../../../lab/stores/ui.ts'
 import { getInitialContent, createWorkspace } from '../../../lab/stores/workspace.ts'
 import { RunJoiner } from '../../../lab/stores/run/join.ts'
+import type { LessonPorts } from '../../../lesson/stores/ports.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
+import { createLessonStores } from '../../../lesson/stores/create-stores.ts'
+
+export interface HostPorts extends LessonPorts {
+  /** The host on this machine that runs the labs, such as localhost:4180; undefined if this tab runs them. */
+  host?: string | undefined
+  /** The host's full address. The learner has to allow the connection. */
+  hostAddress?: string | undefined
+  /** Joins the host's present run, and receives its whole log first. Resolves to null if nothing runs. */
+  joinHost?: JoinRun | undefined
+}
+
+export interface HostApp extends AppStores {
+  /** The lab that the host runs from its own folder; null where the page has no host. */
+  openHosted: (() => Promise<LessonStores>) | null
+}
 
 /**
  * Opens the lab that a host on this machine runs from its own folder. The learner can watch and control it here, but
@@ -23,7 +37,7 @@ export async function openHosted(
   host: string,
   join: JoinRun,
   settings: SettingsStore,
-  ports: StorePorts,
+  ports: HostPorts,
 ): Promise<LessonStores> {
   const lesson: Lesson = {
     ...folderToLesson(host, {}),
@@ -89,17 +103,15 @@ export async function openHosted(
     onChange(run.store, (state) => state.began, showBegun),
     onChange(run.store, (state) => state.version, showEdits),
   ]
-  return {
+  const dispose = (): void => {
+    for (const stop of unsubscribe) stop()
+    run.dispose()
+    checks.dispose()
+  }
+  return createLessonStores({ run, checks, ui, ports, dispose }, settings, {
+    kind: 'host',
     lesson,
     workspace,
-    autosave: NO_AUTOSAVE,
-    run: run.store,
-    checks: checks.store,
-    ui,
-    shared: null,
-    folder: null,
-    terminal: lazyTerminal(run.store, workspace, settings, ports, lesson),
-    project: () => ports.projectOf(lesson, { ...files() }),
     published: null,
     share: () =>
       Promise.reject(
@@ -107,10 +119,5 @@ export async function openHosted(
           help: 'Start the host with --record: you can then replay the run with `faultline run DIR --schedule FILE`.',
         }),
       ),
-    async dispose() {
-      for (const stop of unsubscribe) stop()
-      run.dispose()
-      checks.dispose()
-    },
-  }
+  })
 }

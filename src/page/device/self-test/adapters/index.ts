@@ -3,16 +3,16 @@ import { createStore } from 'zustand/vanilla'
 import type { Lesson } from '../../../../contract/lesson.ts'
 import type { SandboxRuntime } from '../../../../contract/runtime.ts'
 import { getWebContainerOrigin } from '../../../../runtime/webcontainer/environment.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import type { SelfTest, SelfTestState, StepGroup, StepState } from '../stores/self-test.ts'
 import { lazyRuntime } from '../../../lab/adapters/lazy-runtime.ts'
 import { hasApiKey } from '../../../lab/adapters/web-container-account.ts'
 import { browserSteps } from './browser-steps.ts'
 import { containerSteps } from './container-steps.ts'
-import { labSteps, type LabPorts } from './lab-steps.ts'
+import { labSteps, type StepPorts } from './lab-steps.ts'
 import { formatSelfTestReport } from './report.ts'
 import { isolationStep, siteSteps } from './site-steps.ts'
 import { passed, runSelfTestStep, type Step } from './step.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
 async function firstLesson(): Promise<Lesson | null> {
   const card = cards.find(({ isSitting }) => !isSitting)
@@ -32,9 +32,9 @@ const sandboxStep = (local: SandboxRuntime): Step => ({
 })
 
 /** `local`: the page's built-in sandbox. */
-export function createSelfTest(page: StorePorts, local: SandboxRuntime): SelfTest {
+export function createSelfTest(page: LabPorts, local: SandboxRuntime): SelfTest {
   const base = new URL('.', document.baseURI)
-  const ports: LabPorts = { ...page, base, firstLesson }
+  const ports: StepPorts = { ...page, base, firstLesson }
   const hashes = new Map<string, string>()
   let containerPage: SelfTestState['containerPage'] = 'none'
   const container = containerSteps(openContainer)

@@ -4,14 +4,14 @@ import type { Lesson } from '../../../../contract/lesson.ts'
 import type { RunRequest } from '../../../../contract/run.ts'
 import type { Run, RunSummary, SandboxRuntime } from '../../../../contract/runtime.ts'
 import { computeFilesDigest } from '../../../../contract/link-encoding.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { buildRunRequest } from '../../../lab/stores/run/request.ts'
 import type { StepResult } from '../stores/self-test.ts'
 import { CHECKS, DATABASE, SAMPLE_URL, SERVICE } from './sample-labs.ts'
 import { siteManifest } from './site-steps.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
-export interface LabPorts extends Pick<StorePorts, 'readLab' | 'loadWorld' | 'newId'> {
+export interface StepPorts extends Pick<LabPorts, 'readLab' | 'loadWorld' | 'newId'> {
   base: URL
   /** The site's first lesson that has checks; null if there is none. */
   firstLesson(): Promise<Lesson | null>
@@ -24,7 +24,12 @@ const HELP = 'Close other tabs to free memory, and reload the page. If it fails 
  * Runs the same labs in one place. `after`: the step that starts the place. `hashes`: the log hashes of the place that
  * ran each lab first, which the next must match (L1).
  */
-export function labSteps(after: string, runtime: SandboxRuntime, ports: LabPorts, hashes: Map<string, string>): Step[] {
+export function labSteps(
+  after: string,
+  runtime: SandboxRuntime,
+  ports: StepPorts,
+  hashes: Map<string, string>,
+): Step[] {
   const step = (lab: string, title: string, run: () => Promise<[string, string] | StepResult>): Step => ({
     id: `${after}-${lab}`,
     title,

@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
 
 /** [W11] The test of this browser and this site, at #/self-test. src/page/device/self-test/adapters implements it. */
 export interface SelfTest extends Pick<StoreApi<SelfTestState>, 'getState' | 'getInitialState' | 'subscribe'> {
@@ -34,4 +35,13 @@ export interface StepState extends Omit<StepResult, 'outcome'> {
   outcome: StepResult['outcome'] | 'waiting' | 'running'
   /** The duration, once the step has ended. */
   ms?: number
+}
+
+export interface SelfTestPorts {
+  /** Makes a new test of this browser and this site. Loaded when first used. */
+  selfTest?(): Promise<SelfTest>
+}
+
+export interface SelfTestApp extends AppStores {
+  selfTest: SelfTestPorts['selfTest']
 }

@@ -6,14 +6,8 @@ import {
   getKubectlVerb,
 } from '../../../../contract/kubectl.ts'
 import { contextFolder, editsForCluster } from '../../../../lab/reload/affected-services.ts'
-import {
-  applyEdits,
-  computeFileEdits,
-  selectServiceFiles,
-  type LabEvent,
-  type RunRequest,
-} from '../../../shared/stores/contract.ts'
-import type { ProjectFiles } from '../../../shared/stores/files.ts'
+import { selectServiceFiles, type LabEvent, type RunRequest } from '../../../shared/stores/contract.ts'
+import { applyEdits, computeFileEdits, type ProjectFiles } from '../../../shared/stores/files.ts'
 import { withPods } from './with-pods.ts'
 
 /** [KU11] The edits that have not reached a running cluster. */

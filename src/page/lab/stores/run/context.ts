@@ -1,12 +1,12 @@
 import type { openSockets } from '../browse/sockets.ts'
 import type { Lab, Pace, Run } from '../../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { Lifecycle } from './lifecycle.ts'
 import type { Replay } from './request.ts'
 import type { RunState } from './state.ts'
 import type { PastMoment } from './time-travel.ts'
 import type { SourceLine } from '../../../../contract/process.ts'
+import type { LabPorts } from '../ports.ts'
 
 export interface RunInputs {
   /** Whether the learner is waiting for the first result of a check, which a reload would delay. */
@@ -31,8 +31,8 @@ export interface RunInputs {
   past?(): PastMoment | null
 }
 
-export type RunPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'timers' | 'newId'> &
-  Partial<Pick<StorePorts, 'links'>>
+export type RunPorts = Pick<LabPorts, 'runtime' | 'readLab' | 'loadWorld' | 'timers' | 'newId'> &
+  Partial<Pick<LabPorts, 'links'>>
 
 /** What the parts of a run's store share. */
 export interface RunContext {

@@ -1,5 +1,5 @@
 import type { ClockState, RunListener } from '../../../shared/stores/contract.ts'
-import type { JoinRun } from '../../../shared/stores/ports.ts'
+import type { JoinRun } from '../ports.ts'
 import { beginRun, type RunContext } from './context.ts'
 import { NOTHING_RUNS, startFailure, type Failure } from './failures.ts'
 import { createRunListener } from './listener.ts'

@@ -9,7 +9,7 @@ import {
 } from '../../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
 import type { RunState } from './state.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
+import type { LabPorts } from '../ports.ts'
 
 export interface Replay {
   files: ProjectFiles
@@ -55,7 +55,7 @@ export const buildGradedRun = (
 /** Returns no lab if there is any problem: the errors of half a lab would explain less than the problem does. */
 export async function readValidLab(
   files: ProjectFiles,
-  ports: Pick<StorePorts, 'readLab'>,
+  ports: Pick<LabPorts, 'readLab'>,
 ): Promise<Pick<RunState, 'lab' | 'problems'>> {
   const { lab, problems } = await ports.readLab({ ...files })
   return { lab: problems.length === 0 ? lab : null, problems }

@@ -18,7 +18,7 @@ import type { Dial } from '../browse/sockets.ts'
 import type { PastMoment } from './time-travel.ts'
 import type { AbandonedRun } from './abandoned-run.ts'
 import type { PastRun } from './past-run.ts'
-import type { Fallback, StorePorts } from '../../../shared/stores/ports.ts'
+import type { Fallback, LabPorts } from '../ports.ts'
 import type { BlockedReload } from '../../../../lab/reload/reload-plan.ts'
 import type { Reload } from './reload-progress.ts'
 import type { Failure } from './failures.ts'
@@ -112,7 +112,7 @@ export interface RunState {
   /** Connects to a service of the lab as a program on the learner's machine would. Returns null if nothing runs. */
   dial: Dial
   /** What the debugger needs to replay this lab's runs and checks. */
-  replays: { ports: Pick<StorePorts, 'runtime' | 'loadWorld'> & Partial<Pick<StorePorts, 'links'>>; lessonId: string }
+  replays: { ports: Pick<LabPorts, 'runtime' | 'loadWorld'> & Partial<Pick<LabPorts, 'links'>>; lessonId: string }
   setPace(pace: Pace): void
   /** Chooses how fast time passes. A paused run stays paused, and continues at this pace. */
   setSpeed(speed: Speed): void

@@ -1,19 +1,24 @@
-import { computeFileEdits } from '../../../shared/stores/files.ts'
-import type { Lesson } from '../../../shared/stores/contract.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
-import { getInitialContent, computeLoss, type WorkspaceState, type WorkspaceStore } from '../workspace.ts'
+import { computeFileEdits, type Lesson } from '../../../shared/stores/contract.ts'
+import {
+  getInitialContent,
+  computeLoss,
+  createWorkspace,
+  type WorkspaceState,
+  type WorkspaceStore,
+} from '../workspace.ts'
 import { isConnectionLost } from '../../../shared/stores/storage/connection.ts'
 import { applyJournalSteps, diffDrafts, hasSameEdits } from './journal-steps.ts'
 import { keepDesign } from './keep-design.ts'
 import { Ownership } from '../../../shared/stores/storage/ownership.ts'
 import { retrier } from '../../../shared/stores/storage/retry.ts'
 import type { Draft, JournalContent, TabMessage } from '../../../shared/stores/storage/types.ts'
+import type { BasePorts } from '../../../shared/stores/ports.ts'
 
 /** How long (ms) an edit waits for the next one before it is saved, and how long at most during steady typing. */
 const SAVE_AFTER_MS = 250
 const SAVE_WITHIN_MS = 500
 
-type AutosavePorts = Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'timers'>
+type AutosavePorts = Pick<BasePorts, 'drafts' | 'journal' | 'tabs' | 'timers' | 'newId'>
 
 export interface Autosave {
   /** Saves waiting edits at once, because the tab may close any moment. */
@@ -320,4 +325,12 @@ export function describeStorageError(error: unknown): string {
   if (name === 'SecurityError') return 'The browser blocks storage for this site.'
   if (isConnectionLost(error)) return 'This page has lost its connection to the browser’s storage. Reloading may help.'
   return 'The browser could not store your work.'
+}
+
+/** Opens loaded work, and saves it from then on. `opened`: what the workspace begins with, if that is not the draft. */
+export function openWork(lesson: Lesson, loaded: LoadedDraft, ports: AutosavePorts, opened = loaded.draft) {
+  const workspace = createWorkspace(lesson, opened)
+  if (loaded.problem !== '') workspace.setState({ save: { kind: 'memory', reason: loaded.problem } })
+  const from = { stored: loaded.stored, restored: loaded.draft !== loaded.stored, tab: ports.newId() }
+  return { workspace, autosave: autosaveWorkspace(lesson, workspace, from, ports) }
 }

@@ -1,5 +1,4 @@
-import { isSameContent } from '../../../shared/stores/files.ts'
-import type { FileContent } from '../../../shared/stores/contract.ts'
+import { isSameContent, type FileContent } from '../../../shared/stores/contract.ts'
 import type { Draft, Splice, Step } from '../../../shared/stores/storage/types.ts'
 
 /**

@@ -1,6 +1,6 @@
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { loadDraft, describeStorageError } from './autosave.ts'
 import type { Draft } from '../../../shared/stores/storage/types.ts'
+import type { BasePorts } from '../../../shared/stores/ports.ts'
 
 /**
  * Replaces the stored draft, and notifies other tabs as after any save. A tab with unsaved edits asks the learner which
@@ -8,7 +8,7 @@ import type { Draft } from '../../../shared/stores/storage/types.ts'
  */
 export async function replaceDraft(
   draft: Draft,
-  ports: Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'newId'>,
+  ports: Pick<BasePorts, 'drafts' | 'journal' | 'tabs' | 'newId'>,
 ): Promise<string> {
   const { lessonId } = draft
   const { draft: before, problem } = await loadDraft(lessonId, ports)

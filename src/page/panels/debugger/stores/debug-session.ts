@@ -1,13 +1,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { DebugTarget, LineVisit } from '../../../../contract/debug-target.ts'
 import { isKillByFault } from '../../../../contract/events.ts'
-import { getFileText } from '../../../../contract/files.ts'
 import type { SourceLine } from '../../../../contract/process.ts'
 import type { Probe, ProbeResult, Recording, RecordRequest } from '../../../../contract/recording.ts'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { Timeline, windowAround } from '../../../../views/debugger/index.ts'
 import { logKey } from '../../../lab/stores/checks.ts'
-import type { LabEvent, RunRequest } from '../../../shared/stores/contract.ts'
+import { getFileText, type LabEvent, type RunRequest } from '../../../shared/stores/contract.ts'
 import { followLine, openLine } from '../../../lab/stores/follow-line.ts'
 import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
 import { toUnreachableFailure } from '../../../lab/stores/run/failures.ts'
@@ -82,7 +81,7 @@ export function openDebugSession(
   line?: LineVisit,
 ): DebugSession {
   const { seq, at } = (line ? undefined : findLinesOfCrash(stores, source, asked)) ?? { seq: asked, at: line }
-  const { ui, run, lesson, sitting } = stores
+  const { ui, run, lesson } = stores
   const { files } = stores.workspace.getState()
   const { ports, lessonId } = run.getState().replays
   const { request: began, events, end } = runOf(stores, source, seq)
@@ -98,7 +97,10 @@ export function openDebugSession(
       ...window,
       run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: extractCommands(replayed) },
       hash: await (await ports.links!()).hashLog(replayed, replayed.length),
-      hidden: sitting ? Object.keys(base.files).filter((path) => !(path in lesson.start || path in files)) : [],
+      hidden:
+        stores.kind === 'sitting'
+          ? Object.keys(base.files).filter((path) => !(path in lesson.start || path in files))
+          : [],
     }
     recording = await ports.runtime.record!(request, cancelling.signal, await ports.loadWorld(lessonId))
     if (recording === null || cancelling.signal.aborted) return

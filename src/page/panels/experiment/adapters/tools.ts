@@ -9,7 +9,7 @@ import { SECOND } from '../../../../lib/time.ts'
 import { chaosLab } from '../../../../checks/grade/experiment/lab.ts'
 import { processIsUp, getProcessService } from '../../../../checks/grade/wait-until-ready.ts'
 import { runWorld } from '../../../../checks/grade/advance-time.ts'
-import type { ExperimentTools } from '../../../shared/stores/ports.ts'
+import type { ExperimentTools } from '../../../lab/stores/ports.ts'
 import { WatchedLab } from './watched-lab.ts'
 
 /** The virtual time that services have to start. */

@@ -2,7 +2,7 @@ import type { WorldCommand } from '../../../../contract/commands.ts'
 import type { LabEvent } from '../../../../contract/events.ts'
 import { MS, type Ns } from '../../../../lib/time.ts'
 import type { LabWorld, ProcessState } from '../../../../checks/grade/advance-time.ts'
-import type { WatchedRun } from '../../../shared/stores/ports.ts'
+import type { WatchedRun } from '../../../lab/stores/ports.ts'
 import { fold, topology, type Fold, type ProcessView, type TopologyView } from '../../../../views/reducers/index.ts'
 
 type RunState = ReturnType<WatchedRun['getState']>

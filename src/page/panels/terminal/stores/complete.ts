@@ -1,12 +1,6 @@
 import { COMMANDS } from './commands.ts'
 import type { LabAccess } from './lab-access.ts'
-
-export interface Completion {
-  /** The line, completed as far as it is unambiguous. */
-  line: string
-  /** The candidates, if there are several. */
-  choices: string[]
-}
+import type { Completion } from '../../../lab/stores/terminal-state.ts'
 
 /** Completes the last word of a line: a command's name, or an argument of the command. */
 export function completeCommandLine(line: string, lab: LabAccess): Completion {

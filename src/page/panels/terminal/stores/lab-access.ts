@@ -15,20 +15,16 @@ import {
   type LabEvent,
   type LabService,
   type WorldCommand,
+  type Files,
 } from '../../../shared/stores/contract.ts'
 import { presentServices, withPods } from '../../../lab/stores/cluster/with-pods.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import type { RunStore } from '../../../lab/stores/run/state.ts'
 import type { WorkspaceStore } from '../../../lab/stores/workspace.ts'
 import { Failure } from '../../../../shell/system/errors.ts'
 import { pytest, type PytestCall, type PytestPorts, type TestedLesson } from './pytest.ts'
 import type { Ns } from '../../../../lib/time.ts'
-
-/** The kind of a line in the terminal. A `table` is output whose lines must not wrap. */
-export type Tone = 'entered' | 'out' | 'table' | 'error' | 'note'
-
-export type TerminalPorts = Pick<StorePorts, 'testRules' | 'buildImage'> & PytestPorts
+import type { Tone } from '../../../lab/stores/terminal-state.ts'
 
 /** What a terminal command can see and do. Like the panels, it acts only through the run. */
 export interface LabAccess {
@@ -69,6 +65,13 @@ export interface LabAccess {
   newId(): string
   /** Ends every `wait`. */
   interrupt(): void
+}
+
+export interface TerminalPorts extends PytestPorts {
+  /** Runs unit tests for alerting rules, and returns why they do not pass. Loaded when first used. */
+  testRules?(files: Files, path: string): Promise<string[]>
+  /** Works out what `docker build` would make of a folder. Loaded when first used. */
+  buildImage?(files: Files, folder: string): Promise<BuiltImage>
 }
 
 /** Thrown on Ctrl+C, and when the run ends while a command waits for it. */

@@ -3,7 +3,7 @@ import type { SettingsStore } from '../../../shared/stores/settings.ts'
 import type { WorkspaceStore } from '../../../lab/stores/workspace.ts'
 import type { TerminalPorts } from './lab-access.ts'
 import type { TestedLesson } from './pytest.ts'
-import type { TerminalStore } from './terminal.ts'
+import type { TerminalStore } from '../../../lab/stores/terminal-state.ts'
 
 /** Loads the code of a lesson's terminal when it is first opened. If that fails, the next call tries again. */
 export function lazyTerminal(

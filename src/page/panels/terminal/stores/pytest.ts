@@ -3,10 +3,10 @@ import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { Failure } from '../../../../shell/system/errors.ts'
 import type { Lesson } from '../../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { readValidLab, buildRunRequest } from '../../../lab/stores/run/request.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
-export type PytestPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
+export type PytestPorts = Pick<LabPorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
 
 /** The lesson whose lab tests get a copy of; null during a sitting. */
 export type TestedLesson = Pick<Lesson, 'id' | 'seeds'> | null

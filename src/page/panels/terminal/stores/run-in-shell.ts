@@ -7,7 +7,8 @@ import { Failure, limitationText } from '../../../../shell/system/errors.ts'
 import { UnknownOption } from '../../../../shell/utilities/options.ts'
 import { commandNamed, FILTERS, type Session } from './commands.ts'
 import { curlInLab } from './curl.ts'
-import { NOT_RUNNING, type LabAccess, type Tone } from './lab-access.ts'
+import { NOT_RUNNING, type LabAccess } from './lab-access.ts'
+import type { Tone } from '../../../lab/stores/terminal-state.ts'
 
 /** Builtins that scripts need, but that `help` does not list. */
 const BUILTINS = ['true', 'false', ':', 'test', '[', 'read', 'export', 'unset', 'break', 'continue']

@@ -1,40 +1,15 @@
-import { createStore, type StoreApi } from 'zustand/vanilla'
+import { createStore } from 'zustand/vanilla'
 import type { RunStore } from '../../../lab/stores/run/state.ts'
 import type { SettingsStore } from '../../../shared/stores/settings.ts'
 import type { WorkspaceStore } from '../../../lab/stores/workspace.ts'
 import type { Session } from './commands.ts'
-import { completeCommandLine, type Completion } from './complete.ts'
+import { completeCommandLine } from './complete.ts'
+import type { Tone, TerminalStore, TerminalState } from '../../../lab/stores/terminal-state.ts'
 import { Failure } from '../../../../shell/system/errors.ts'
 import type { TestedLesson } from './pytest.ts'
 import { evaluate } from './python.ts'
-import { Interrupted, openLabAccess, type TerminalPorts, type Tone } from './lab-access.ts'
+import { Interrupted, openLabAccess, type TerminalPorts } from './lab-access.ts'
 import { runCommandLine } from './run-in-shell.ts'
-
-export interface TerminalLine {
-  id: number
-  tone: Tone
-  prompt: string
-  text: string
-}
-
-interface TerminalState {
-  lines: readonly TerminalLine[]
-  prompt: string
-  /** A command is waiting for the lab. */
-  busy: boolean
-  /** Commands typed in any lesson, the latest last. */
-  history: readonly string[]
-  enter(line: string): Promise<void>
-  /** Enters a command of the shell, after ending whatever waits, and leaving a console. */
-  enterInstead(line: string): Promise<void>
-  /** Ctrl+C: stops waiting, and drops an unfinished block of Python. */
-  interrupt(): void
-  /** Ctrl+D: leaves a console. */
-  leave(): void
-  complete(line: string): Completion
-}
-
-export type TerminalStore = StoreApi<TerminalState>
 
 /** The maximum number of lines to keep. */
 const MAX_LINES = 2000

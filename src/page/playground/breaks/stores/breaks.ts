@@ -5,7 +5,6 @@ import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { ChecksInputs } from '../../../lab/stores/checks.ts'
 import { getFileText, type RunRequest, type SourceProblem } from '../../../shared/stores/contract.ts'
 import { extractCommands } from '../../../lab/stores/run/past-run.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { toUnreachableFailure, type Failure } from '../../../lab/stores/run/failures.ts'
 import { readValidLab, buildRunRequest } from '../../../lab/stores/run/request.ts'
 import type { RunControl } from '../../../lab/stores/run/index.ts'
@@ -15,7 +14,14 @@ import { mergeSentRequests, type SentRequest } from './sent-requests.ts'
 import { SWARM_FILE } from './set-up.ts'
 import { showRecording } from './show-recording.ts'
 import { newCheckPath, starterCheck } from './starter-check.ts'
-import { isNoBug, isEditedSince, type BreaksState, type BreaksStore, type ProjectFailure } from './state.ts'
+import {
+  isNoBug,
+  isEditedSince,
+  type BreaksState,
+  type BreaksStore,
+  type ProjectFailure,
+  type BreaksPorts,
+} from './state.ts'
 
 /** One press searches for this many runs, or for a minute if that comes first. */
 const BUDGET = { runs: 50, ms: 60_000 }
@@ -49,7 +55,7 @@ class Blocked extends Error {
 
 export function createBreaks(
   project: Project,
-  ports: Pick<StorePorts, 'runtime' | 'readLab' | 'swarmFile' | 'loadWorld' | 'newId'>,
+  ports: Pick<BreaksPorts, 'runtime' | 'readLab' | 'swarmFile' | 'loadWorld' | 'newId'>,
 ): BreaksStore {
   const { workspace, run, ui, closed } = project
   /** Cancels the search or the retry that is under way. */

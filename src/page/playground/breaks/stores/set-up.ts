@@ -1,10 +1,11 @@
 import { getFileText, type Lab } from '../../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
-import type { LabReading, StorePorts } from '../../../shared/stores/ports.ts'
+import type { LabReading } from '../../../lab/stores/ports.ts'
+import type { BreaksPorts } from './state.ts'
 
 export const SWARM_FILE = 'swarm.yaml'
 
-type Ports = Pick<StorePorts, 'swarmFile'>
+type Ports = Pick<BreaksPorts, 'swarmFile'>
 
 /** [PG21] Gives a project's checks the set-up commands of its swarm.yaml, which a saved finding needs. */
 export const setUpForChecks =

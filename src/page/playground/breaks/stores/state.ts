@@ -2,6 +2,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Finding, Scenario, SwarmNews, SwarmPlan } from '../../../../contract/swarm.ts'
 import { computeFileEdits, type Files, type RunRequest, type SourceProblem } from '../../../shared/stores/contract.ts'
 import type { Failure } from '../../../lab/stores/run/failures.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
+import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
 
 /** One way in which the project has failed. */
 export interface ProjectFailure {
@@ -16,6 +18,16 @@ export interface ProjectFailure {
   retried: 'trying' | 'gone' | 'changed' | 'still' | null
 }
 
+export interface BreaksPorts extends LabPorts {
+  /** Reads and edits a project's swarm.yaml. Loaded when first used. */
+  swarmFile?(): Promise<SwarmFile>
+}
+
+export interface BreaksStores extends LessonStores {
+  /** "Find what breaks". Only in a project of the learner's own. Loaded when first used; the same promise from then on. */
+  breaks?: () => Promise<BreaksStore>
+}
+
 /** Status 500 during an outage could be a better response, but is no bug. */
 export const isNoBug = ({ drawn, rule, trial }: Finding): boolean =>
   drawn.length > 0 && rule === 'unhandled' && trial.rest !== undefined
@@ -27,7 +39,7 @@ export interface SetUp {
   headers: string
 }
 
-export interface SwarmFile {
+interface SwarmFile {
   /** `scenario` is null if the file has problems. `lab` has its set-up steps. */
   readSwarmFile(
     text: string,

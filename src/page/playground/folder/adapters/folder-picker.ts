@@ -1,4 +1,4 @@
-import type { FolderPicker } from '../../../shared/stores/ports.ts'
+import type { FolderPicker } from '../stores/ports.ts'
 
 export function folderPicker(page: Window, newId: () => string): FolderPicker {
   // `faultline open` puts the token into the page's address.

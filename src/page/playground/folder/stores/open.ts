@@ -2,20 +2,26 @@ import { createStore } from 'zustand/vanilla'
 import { setUpForChecks } from '../../breaks/stores/set-up.ts'
 import { selectPytestFiles, selectServiceFiles, selectTextFiles, type Folder } from '../../../shared/stores/contract.ts'
 import { computeFileEdits } from '../../../shared/stores/files.ts'
-import type { FolderState, LessonStores } from '../../../lab/stores/lesson-stores.ts'
+import type { FolderState } from '../../../lab/stores/lesson-stores.ts'
 import { openOwnRun } from '../../../lab/stores/own-run.ts'
-import { openPackages } from '../../packages/stores/packages.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
+import { openPackages, type PackageStores } from '../../packages/stores/packages.ts'
 import { contextFolder } from '../../../../lab/reload/affected-services.ts'
 import type { SettingsStore } from '../../../shared/stores/settings.ts'
 import { buildSharePath } from '../../../workbench/share/stores/share-link.ts'
-import { lazyTerminal } from '../../../panels/terminal/stores/lazy-terminal.ts'
 import { createWorkspace } from '../../../lab/stores/workspace.ts'
 import { syncFolder, withUnwritten } from './sync.ts'
 import { chooseInitialFiles, toLinkBaseLesson, folderToLesson } from './lesson.ts'
+import type { FolderPorts } from './ports.ts'
+import { createLessonStores } from '../../../lesson/stores/create-stores.ts'
+import { lazyBreaks } from '../../breaks/stores/lazy-breaks.ts'
+import type { BreaksStores } from '../../breaks/stores/state.ts'
 
 /** Opens a folder of the learner's machine and keeps it in step with the page. */
-export async function openFolder(folder: Folder, settings: SettingsStore, ports: StorePorts): Promise<LessonStores> {
+export async function openFolder(
+  folder: Folder,
+  settings: SettingsStore,
+  ports: FolderPorts,
+): Promise<BreaksStores & PackageStores> {
   const { files: found, left } = await folder.read()
   const { lab } = await ports.readLab(selectServiceFiles(found))
   const lesson = folderToLesson(folder.name, found, lab?.services.map(contextFolder))
@@ -41,16 +47,16 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
   )
   const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
 
-  return {
+  const dispose = (): void => {
+    packages.dispose()
+    own.dispose()
+  }
+  return createLessonStores({ ...own, ports, dispose }, settings, {
+    kind: 'folder',
     lesson,
     workspace,
     autosave,
-    run: own.run.store,
-    checks: own.checks.store,
-    ui: own.ui,
-    breaks: own.breaks,
-    shared: null,
-    ...(own.experiments ? { experiments: own.experiments } : {}),
+    ...lazyBreaks(workspace, own),
     folder: {
       name: folder.name,
       store,
@@ -63,15 +69,9 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
       },
     },
     ...packages.stores,
-    terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
     project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, files()),
     published: null,
     share: (options) =>
       buildSharePath(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports, options, null),
-    async dispose() {
-      packages.dispose()
-      own.dispose()
-      await autosave.dispose()
-    },
-  }
+  })
 }

@@ -1,7 +1,6 @@
 import type { Finding, Platform } from '../../../../contract/doctor.ts'
-import type { LeftOut } from '../../../../contract/folder.ts'
 import type { GitHubAddress } from '../../../../lib/github-address.ts'
-import type { Files } from '../../../shared/stores/contract.ts'
+import type { Files, LeftOut } from '../../../shared/stores/contract.ts'
 
 /** Where a project comes from. `folder`: the files of an `<input webkitdirectory>`. */
 export type ImportSource =

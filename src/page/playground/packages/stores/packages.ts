@@ -11,10 +11,21 @@ import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { definesLab } from '../../../shared/stores/contract.ts'
 import { computeFileEdits, type ProjectFiles } from '../../../shared/stores/files.ts'
 import { onChange } from '../../../lab/stores/follow-runs.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
+import type { BasePorts } from '../../../shared/stores/ports.ts'
 import { createProblemReader } from '../../../lab/stores/problems.ts'
 import { isLive, type RunStore } from '../../../lab/stores/run/state.ts'
 import { canEdit, type WorkspaceStore } from '../../../lab/stores/workspace.ts'
+import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
+
+export interface PackagePorts extends BasePorts {
+  /** Installs Python packages. Only projects have it. Loaded when first used. */
+  packages?(): Promise<PackageInstaller>
+}
+
+export interface PackageStores extends LessonStores {
+  /** Only in a project, a folder, or a link to either. */
+  packages?: PackagesStore
+}
 
 /** How long (ms) a list of packages must stay unchanged before it is read, so that half a name raises no question. */
 const QUIET_MS = 1500
@@ -64,14 +75,14 @@ export const writeLock = (workspace: WorkspaceStore, text: string): void =>
 /** Follows the package lists of a project, and offers to install what is missing. */
 export function openPackages(
   project: Project,
-  { packages: load, timers }: Pick<StorePorts, 'packages' | 'timers'>,
+  { packages: load, timers }: Pick<PackagePorts, 'packages' | 'timers'>,
 ): { stores: { packages?: PackagesStore }; dispose(): void } {
   if (load !== undefined) return follow(project, load, timers)
   if (project.starts) void project.run.getState().start()
   return { stores: {}, dispose() {} }
 }
 
-function follow(project: Project, load: () => Promise<PackageInstaller>, timers: StorePorts['timers']) {
+function follow(project: Project, load: () => Promise<PackageInstaller>, timers: BasePorts['timers']) {
   const { workspace, run, files, saveLock = (text) => writeLock(workspace, text) } = project
   let cancelReading = () => {}
   /** Counts the readings. Only the latest one's outcome matters. */

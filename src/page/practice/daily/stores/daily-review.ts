@@ -1,35 +1,22 @@
 import { buildStarterFiles } from '../../../../contract/milestones.ts'
 import type { CourseReviews, Review } from '../../../../contract/review.ts'
 import { applyHunks } from '../../../../course/diff/apply-diff.ts'
-import type { Files, Lesson, LessonCard } from '../../../shared/stores/contract.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
+import type { Lesson, LessonCard } from '../../../shared/stores/contract.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
-import { openBench, type Bench, type BenchPorts } from '../../trial/stores/bench.ts'
-import { recordAttempt, type Grade, type Item } from '../../../course/stores/history.ts'
+import { openBench, type BenchPorts } from '../../trial/stores/bench.ts'
+import { recordAttempt, type IsAsked, type Plan } from '../../../course/stores/history.ts'
 import { listOwnItems } from './own-challenge.ts'
-import { planDailyReview, reachedItems, type Plan } from './schedule.ts'
+import { planDailyReview, reachedItems } from './schedule.ts'
 import { summariseDay, type DaySummary } from './summary.ts'
+import type { OpenPull, Pulls } from '../../review/stores/grade.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
+import type { BasePorts } from '../../../shared/stores/ports.ts'
 
-/** Whether the lesson still has this question. */
-export type IsAsked = (question: Item) => Promise<boolean>
-
-export interface DailyReview {
+export interface DailyReview extends Pulls {
   /** False in a site without solutions, and in a course whose lessons have no reviews. */
   hasPulls: boolean
   plan(isAsked: IsAsked): Promise<Plan>
   summarise(isAsked: IsAsked): Promise<DaySummary>
-  record(item: Item, grade: Grade): Promise<void>
-  open(pull: Item): Promise<OpenPull>
-  /** Returns the memory of its labs. */
-  release(): void
-}
-
-export interface OpenPull {
-  review: Review
-  /** The project without the change. */
-  main: Files
-  /** Runs moves without the change and with it. */
-  openBench(): Promise<Bench>
 }
 
 interface Course {
@@ -39,7 +26,12 @@ interface Course {
   loadLesson(id: string): Promise<Lesson>
 }
 
-type Ports = BenchPorts & Pick<StorePorts, 'now'>
+type Ports = BenchPorts & Pick<BasePorts, 'now'>
+
+export interface ReviewApp extends AppStores {
+  /** Loaded when first used. */
+  dailyReview?(): Promise<DailyReview>
+}
 
 export function createDailyReview(course: Course, progress: ProgressStore, ports: Ports): DailyReview {
   const { cards, reviews } = course

@@ -3,7 +3,7 @@ import type { CourseReviews } from '../../../../contract/review.ts'
 import { crc32 } from '../../../../lib/crc32.ts'
 import type { LessonProgress } from '../../../shared/stores/ports.ts'
 import { isComplete } from '../../../shared/stores/progress/progress.ts'
-import { groupReviewAttempts, type Attempt, type Item } from '../../../course/stores/history.ts'
+import { groupReviewAttempts, type Attempt, type Item, type Plan } from '../../../course/stores/history.ts'
 
 export const DAILY_MINUTES = 10
 /** Estimates. */
@@ -21,19 +21,6 @@ const RATINGS = {
 
 /** An item that the learner may get. Without attempts, it is new. */
 export type Scheduled = Item & { attempts: Attempt[] }
-
-export interface Plan {
-  /** What fits into the rest of today's minutes, in order. */
-  today: Item[]
-  /** What is due or new beyond that. */
-  more: Item[]
-  /** How many of those are due. They come first. */
-  postponed: number
-  /** How many items the learner has reviewed today. */
-  done: number
-  /** When the next of the others is due, in ms since 1970; null if there are none. */
-  next: number | null
-}
 
 /** [RV5] A pull request shows its lesson's solution, so it waits until the learner has passed that. */
 export function reachedItems(reviews: CourseReviews, results: readonly LessonProgress[]): Scheduled[] {

@@ -6,15 +6,20 @@ import type { SpareEngine } from '../../../../contract/runtime.ts'
 import { gradedFiles, gradedLab, type Files, type Lesson } from '../../../shared/stores/contract.ts'
 import type { DefenceLab } from '../stores/lab.ts'
 import { takeTurns } from '../stores/turns.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { openBench, type BenchPorts } from '../../trial/stores/bench.ts'
 import { buildGradedRun, readValidLab } from '../../../lab/stores/run/request.ts'
 import { linkToProof } from './proof-link.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
-type LabPorts = BenchPorts & Pick<StorePorts, 'links'>
+type DefencePorts = BenchPorts & Pick<LabPorts, 'links'>
 
 /** `own`: the files that have passed. `program`: the Python that draws challenges. */
-export async function openDefenceLab(lesson: Lesson, own: Files, program: Files, ports: LabPorts): Promise<DefenceLab> {
+export async function openDefenceLab(
+  lesson: Lesson,
+  own: Files,
+  program: Files,
+  ports: DefencePorts,
+): Promise<DefenceLab> {
   const { files } = gradedFiles(lesson, own)
   const [graded, asWritten] = [await readValidLab(files, ports), await readValidLab(own, ports)]
   if (graded.lab === null) throw new Error(graded.problems.map(({ message }) => message).join(' '))

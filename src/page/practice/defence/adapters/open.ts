@@ -1,7 +1,7 @@
 import { createDefences, type Defences } from '../stores/defences.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
-import type { AppStores } from '../../../shell/stores/stores.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
 import { openDefenceLab } from './lab.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
 const SOURCES = import.meta.glob<string>('../../../../../python/{authoring,locate,defence}/*.py', {
   query: '?raw',
@@ -11,5 +11,5 @@ const SOURCES = import.meta.glob<string>('../../../../../python/{authoring,locat
 
 const PROGRAM = Object.fromEntries(Object.entries(SOURCES).map(([path, text]) => [path.split('/').at(-1)!, text]))
 
-export const openDefences = (stores: AppStores, ports: StorePorts): Defences =>
+export const openDefences = (stores: AppStores, ports: LabPorts): Defences =>
   createDefences(stores, { ...ports, openLab: (lesson, files) => openDefenceLab(lesson, files, PROGRAM, ports) })

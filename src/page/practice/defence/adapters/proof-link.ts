@@ -2,15 +2,15 @@ import type { Subject } from '../../../../checks/defence/subject.ts'
 import type { Action } from '../../../../contract/review.ts'
 import { runTrials } from '../../../../course/review/trial.ts'
 import { computeFileEdits, type LabEvent, type Lesson, type RunLink } from '../../../shared/stores/contract.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
 import { extractCommands } from '../../../lab/stores/run/past-run.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
 /** Runs a proof, and returns what it has done to the lab as a run that the page can replay. */
 export async function linkToProof(
   lesson: Lesson,
   { runtime, run, world }: Subject,
   proof: readonly Action[],
-  ports: Pick<StorePorts, 'links'>,
+  ports: Pick<LabPorts, 'links'>,
 ): Promise<RunLink> {
   let log: readonly LabEvent[] = []
   const check: Subject['runtime']['check'] = (request, listener) =>

@@ -2,7 +2,7 @@ import { CHALLENGES } from '../../../../contract/defence.ts'
 import { applyEdits, type Files, type Lesson } from '../../../shared/stores/contract.ts'
 import { noteDefence, notePractised } from './defence-results.ts'
 import { Ownership } from '../../../shared/stores/storage/ownership.ts'
-import type { DefenceResult, StorePorts } from '../../../shared/stores/ports.ts'
+import type { DefenceResult } from '../../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { recordAttempt, type Item } from '../../../course/stores/history.ts'
 import { toLocalDay } from '../../../shared/stores/progress/study-days.ts'
@@ -10,6 +10,8 @@ import { createDefence, type DefenceStore } from './defence.ts'
 import type { DefenceLab } from './lab.ts'
 import { hasOwnPython } from '../../../course/stores/own-code.ts'
 import { KeptDefence, nameDefence } from './saved-defence.ts'
+import type { LessonApp } from '../../../lesson/stores/ports.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
 export interface Defences {
   /** For challenges that come from elsewhere. `files`: the whole project that has passed. */
@@ -44,15 +46,20 @@ interface Learner {
   loadLesson(this: void, id: string): Promise<Lesson>
 }
 
-type Ports = Pick<StorePorts, 'runtime' | 'sittings' | 'links' | 'now' | 'newId' | 'tabs' | 'timers'> &
+type Ports = Pick<LabPorts, 'runtime' | 'activity' | 'links' | 'now' | 'newId' | 'tabs' | 'timers'> &
   Pick<Defences, 'openLab'>
+
+export interface DefenceApp extends LessonApp {
+  /** Loaded when first used. */
+  defences?: () => Promise<Defences>
+}
 
 export function createDefences({ progress, loadLesson }: Learner, ports: Ports): Defences {
   async function open(lessonId: string, { name, count, isPast, onEnd }: Occasion): Promise<OpenDefence | null> {
     // In a school, this waits for the learner's work too.
     const lesson = await loadLesson(lessonId)
     const passed = progress.getState().byLesson[lessonId]
-    const kept = new KeptDefence(ports.sittings, { name, topic: lessonId })
+    const kept = new KeptDefence(ports.activity, { name, topic: lessonId })
     const stored = kept.read()
     const begun = stored?.ended !== undefined && isPast?.(stored.ended) ? undefined : stored
     if (begun === undefined && !hasOwnPython(passed)) return null

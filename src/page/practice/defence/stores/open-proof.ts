@@ -2,11 +2,11 @@ import type { DebugTarget } from '../../../../contract/debug-target.ts'
 import type { Bug } from '../../../../contract/defence.ts'
 import type { LabEvent } from '../../../shared/stores/contract.ts'
 import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
-import type { AppStores } from '../../../shell/stores/stores.ts'
 import type { DefenceLab } from './lab.ts'
+import type { LessonApp } from '../../../lesson/stores/ports.ts'
 
 /** [DF14] Opens the lab's proof as a shared run, which is apart from the learner's own work, and then debugs it. */
-export async function openProof(app: Pick<AppStores, 'openLesson'>, lab: DefenceLab, bug: Bug): Promise<LessonStores> {
+export async function openProof(app: Pick<LessonApp, 'openLesson'>, lab: DefenceLab, bug: Bug): Promise<LessonStores> {
   const stores = await app.openLesson(lab.lesson, await lab.linkToProof(bug))
   const stop = stores.shared!.store.subscribe(({ arrival }) => {
     if (arrival.kind === 'playing') return

@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import type { Answer, Challenge, Mark } from '../../../../contract/defence.ts'
 import { fileEditsSchema } from '../../../../contract/files.ts'
 import { isRecord } from '../../../../lib/is-record.ts'
-import type { SittingStorage } from '../../../shared/stores/ports.ts'
+import type { ActivityStorage } from '../../../shared/stores/ports.ts'
 
 /** Only this page writes these, so a glance is enough. */
 const record = <T>() => z.custom<T>(isRecord)
@@ -43,19 +43,19 @@ const entrySchema = z.object({
 export const nameDefence = (lessonId: string): string => `defence:${lessonId}`
 
 /** A defence is stored from its first challenge until the learner has seen its score. */
-export const hasUnfinishedDefence = (storage: SittingStorage, lessonId: string): boolean =>
+export const hasUnfinishedDefence = (storage: ActivityStorage, lessonId: string): boolean =>
   entrySchema.safeParse(storage.read(nameDefence(lessonId))).success
 
 /** [DF15] The stored copy of a defence. */
 export class KeptDefence {
-  readonly #storage: SittingStorage
+  readonly #storage: ActivityStorage
   readonly #name: string
   readonly #topic: string
   /** What the storage had when this tab last read or wrote it. */
   #known = ''
 
   /** Whatever is stored under `name` for another `topic` is ignored, and replaced. */
-  constructor(storage: SittingStorage, { name, topic }: Record<'name' | 'topic', string>) {
+  constructor(storage: ActivityStorage, { name, topic }: Record<'name' | 'topic', string>) {
     this.#storage = storage
     this.#name = name
     this.#topic = topic

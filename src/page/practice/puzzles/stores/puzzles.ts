@@ -1,10 +1,12 @@
 import { buildStarterFiles } from '../../../../contract/milestones.ts'
-import type { CourseReviews } from '../../../../contract/review.ts'
+import type { CourseReviews, PuzzleOffer } from '../../../../contract/review.ts'
 import { applyHunks } from '../../../../course/diff/apply-diff.ts'
 import { listPuzzles, type ListedPuzzle } from '../../../../course/review/list-puzzles.ts'
 import type { Lesson, LessonCard } from '../../../shared/stores/contract.ts'
 import type { SolvedPuzzles } from '../../../shared/stores/ports.ts'
 import { openBench, type Bench, type BenchPorts } from '../../trial/stores/bench.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
 
 export interface Puzzles {
   /** Easiest first. */
@@ -21,6 +23,16 @@ interface Course {
   reviews: CourseReviews
   /** Loads the lesson's first variant, on which its puzzles are proved. */
   loadLesson(id: string): Promise<Lesson>
+}
+
+export interface PuzzlePorts extends LabPorts {
+  /** Without it, a backup has no puzzles. */
+  solvedPuzzles?: SolvedPuzzles
+}
+
+export interface PuzzleApp extends AppStores {
+  /** Only if the site has puzzles. */
+  puzzles?: PuzzleOffer & { countSolved(): number; open(): Promise<Puzzles> }
 }
 
 export function createPuzzles(course: Course, solved: SolvedPuzzles, ports: BenchPorts): Puzzles {

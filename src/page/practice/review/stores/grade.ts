@@ -1,4 +1,7 @@
-import type { Grade } from '../../../course/stores/history.ts'
+import type { Grade, Item } from '../../../course/stores/history.ts'
+import type { Review } from '../../../../contract/review.ts'
+import type { Files } from '../../../shared/stores/contract.ts'
+import type { Bench } from '../../trial/stores/bench.ts'
 
 /** What a reviewer has done with a pull request. */
 export interface Judgement {
@@ -8,6 +11,21 @@ export interface Judgement {
   /** They pointed to a line that causes the bug. */
   hasLine: boolean
   hasProof: boolean
+}
+
+export interface OpenPull {
+  review: Review
+  /** The project without the change. */
+  main: Files
+  /** Runs moves without the change and with it. */
+  openBench(): Promise<Bench>
+}
+
+export interface Pulls {
+  record(item: Item, grade: Grade): Promise<void>
+  open(pull: Item): Promise<OpenPull>
+  /** Returns the memory of its labs. */
+  release(): void
 }
 
 /** [RV4] Requesting changes without the line or a proof is a guess. */

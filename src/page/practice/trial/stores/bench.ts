@@ -1,13 +1,12 @@
 import { DEFENCE_LIMITS, type Offers, type Token } from '../../../../contract/defence.ts'
-import type { SavedFault } from '../../../../contract/lesson.ts'
 import { canonicalJson } from '../../../../lib/canonical-json.ts'
 import { TRIAL_LIMITS, type Action, type Move } from '../../../../contract/review.ts'
 import { listMoves } from '../../../../course/review/moves.ts'
 import { canTakeEffect, offeredFaults } from '../../../../course/review/offered-faults.ts'
 import { runTrials, type Outcome } from '../../../../course/review/trial.ts'
-import type { Files, Lab, Lesson } from '../../../shared/stores/contract.ts'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
+import type { Files, Lab, Lesson, SavedFault } from '../../../shared/stores/contract.ts'
 import { buildGradedRun, readValidLab } from '../../../lab/stores/run/request.ts'
+import type { LabPorts } from '../../../lab/stores/ports.ts'
 
 /** A project on which somebody tries out moves. */
 export interface Bench {
@@ -47,7 +46,7 @@ interface Setup {
   lab?: Lab
 }
 
-export type BenchPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
+export type BenchPorts = Pick<LabPorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
 
 /** Also prepares the sandbox. */
 export async function openBench(setup: Setup, ports: BenchPorts): Promise<Bench> {

@@ -2,13 +2,13 @@ import type { LessonCard } from '../../../../contract/lesson.ts'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { rescoreProgress } from '../../../shared/stores/progress/earlier-scores.ts'
 import type { PlatformProblem } from '../../../shared/stores/learning-platform.ts'
-import type { LessonProgress, StorePorts } from '../../../shared/stores/ports.ts'
+import type { LessonProgress, BasePorts } from '../../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { isBetter, computePlatformStanding } from './results.ts'
 import { Resume, type ResumePorts } from './resume.ts'
 import { PlatformError, type Session } from './session.ts'
 
-export interface FollowPorts extends ResumePorts, Pick<StorePorts, 'timers' | 'progress'> {
+export interface FollowPorts extends ResumePorts, Pick<BasePorts, 'timers' | 'progress'> {
   goTo(address: string): void
 }
 

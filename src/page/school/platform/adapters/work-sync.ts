@@ -6,7 +6,7 @@ import { loadDraft } from '../../../lab/stores/saving/autosave.ts'
 import { keepDesign } from '../../../lab/stores/saving/keep-design.ts'
 import { replaceDraft } from '../../../lab/stores/saving/replace-draft.ts'
 import type { Draft } from '../../../shared/stores/storage/types.ts'
-import type { SettingsStorage, StorePorts } from '../../../shared/stores/ports.ts'
+import type { SettingsStorage, BasePorts } from '../../../shared/stores/ports.ts'
 import { mergeWork, mergeWorkSince } from './merge-work.ts'
 import { BROWSER_NAME_LENGTH, type StoredWork } from './resume-data.ts'
 import { PlatformError } from './session.ts'
@@ -14,7 +14,7 @@ import { shortHash } from './short-hash.ts'
 import { bumpVersion, dominates, mergeVectors, type VersionVector } from './version-vector.ts'
 import { readDiff, writeDiff, type ReadWork } from './work-diff.ts'
 
-export interface WorkPorts extends Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'newId' | 'now'> {
+export interface WorkPorts extends Pick<BasePorts, 'drafts' | 'journal' | 'tabs' | 'newId' | 'now'> {
   /** Returns a lesson's variants, or the lesson alone if it has none. */
   variantsOf(lessonId: string): Promise<readonly Lesson[]>
   /** Returns the lesson in each of its archived editions, latest first. */

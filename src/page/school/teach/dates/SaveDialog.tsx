@@ -12,7 +12,7 @@ import styles from '../../staff/teach.module.css'
 import { useClass } from '../../staff/use-class.ts'
 import { useView } from '../../staff/view.ts'
 import { policyText } from '../../staff/format-text.ts'
-import { applyPolicyEdit } from './edits.ts'
+import { applyPolicyEdit } from '../../staff/date-edits.ts'
 
 interface SaveDialogProps {
   policies: ClassPolicies

@@ -4,7 +4,7 @@ import { IconButton } from '../../../design/index.ts'
 import { fromField, timeText } from '../../staff/times.ts'
 import { useClass } from '../../staff/use-class.ts'
 import styles from './dates.module.css'
-import { COLUMNS, type Column, type Edits } from './edits.ts'
+import { COLUMNS, type Column, type Edits } from '../../staff/date-edits.ts'
 import type { ToolProps } from './Tools.tsx'
 
 interface TermTableProps extends ToolProps {

@@ -7,7 +7,7 @@ import { Select } from '../../staff/controls.tsx'
 import styles from '../../staff/teach.module.css'
 import { useClass } from '../../staff/use-class.ts'
 import type { Part } from '../use-parts.ts'
-import { COLUMNS, shiftDateField, policyToRow, type Row } from './edits.ts'
+import { COLUMNS, shiftDateField, policyToRow, type Row } from '../../staff/date-edits.ts'
 
 /** Each tool only types into the table, so its result can be corrected before it is saved. */
 export interface ToolProps {

@@ -1,7 +1,6 @@
-import type { WorldCommand } from '../../../../contract/commands.ts'
 import { tryDecodeUtf8 } from '../../../../contract/files.ts'
 import { fromBase64, toBase64 } from '../../../../lib/base64.ts'
-import type { FileEdits, LabEvent, RunLink } from '../../stores/contract.ts'
+import type { FileEdits, LabEvent, RunLink, WorldCommand } from '../../stores/contract.ts'
 import { isPublic, listKeyStores, listTexts, redactFiles } from './files.ts'
 import { mentions } from './public-values.ts'
 import { planRedaction, type Outgoing, type Secret } from './redaction.ts'

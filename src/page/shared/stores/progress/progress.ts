@@ -1,7 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { listCourseEditions, selectEditionLessons } from '../../../../contract/course-editions.ts'
 import { summariseChecks } from './check-summary.ts'
-import type { ChecksState } from '../../../lab/stores/checks.ts'
 import type { LessonCard, Verdict } from '../contract.ts'
 import { supersedesScore, rescoreProgress } from './earlier-scores.ts'
 import { retrier } from '../storage/retry.ts'
@@ -33,13 +32,15 @@ export type ProgressStore = StoreApi<ProgressState>
 
 /**
  * The learner's best result in each lesson. The learner can change it, so a grade or a certificate is graded again.
- * With `timers`, results that the browser refuses are stored once it has room again.
+ * With `timers`, results that the browser refuses are stored once it has room again. [D30] `onStudy` is told of each
+ * result and each exercise that the learner does. A restored result is not study.
  */
 export function createProgress(
   storage: ProgressStorage,
   now: () => number,
   cards: readonly LessonCard[] = [],
   timers?: Timers,
+  onStudy?: () => void,
 ): ProgressStore {
   const read = async (): Promise<LessonProgress[]> =>
     (await storage.load()).map((stored) => rescoreProgress(stored, cards))
@@ -107,6 +108,7 @@ export function createProgress(
           if (JSON.stringify(stored) !== JSON.stringify(get().byLesson[stored.lessonId])) take(stored)
       },
       async record(lessonId, verdict, work) {
+        onStudy?.()
         const progress = progressOf(lessonId, verdict)
         if (!isComplete(progress)) return keep(progress)
         const [edition] = listCourseEditions(cards)
@@ -117,7 +119,11 @@ export function createProgress(
         const passed = await work?.().catch(() => undefined)
         if (passed !== undefined) await keep({ ...finished, work: passed })
       },
-      tick: (lessonId, step) => keep({ ...NOTHING, lessonId, steps: [step] }),
+      tick(lessonId, step) {
+        // Opening a lesson ticks again what its files have already done.
+        if (!get().byLesson[lessonId]?.steps?.includes(step)) onStudy?.()
+        return keep({ ...NOTHING, lessonId, steps: [step] })
+      },
       async noteSolutionUsed(lessonId) {
         const { aid, startedOver } = get().byLesson[lessonId] ?? {}
         if (aid !== 'none')
@@ -232,12 +238,3 @@ export function finishedWith(cards: readonly LessonCard[], byLesson: ProgressSta
       .find((its, i) => its.every(({ id }) => isPassedBefore(byLesson[id], editions[i - 1]))) ?? null
   )
 }
-
-/** Every check has passed on the files as they are now. */
-export const hasPassed = ({
-  status,
-  stale,
-  results,
-  step,
-}: Pick<ChecksState, 'status' | 'stale' | 'results'> & Partial<ChecksState>): boolean =>
-  status === 'done' && !stale && !step && results.length > 0 && results.every(({ outcome }) => outcome === 'passed')

@@ -5,7 +5,7 @@ import type {
   LessonProgress,
   PassJournal,
   SettingsStorage,
-  SittingStorage,
+  ActivityStorage,
   SolvedPuzzles,
 } from '../ports.ts'
 import { createPatientStorage } from './patient-storage.ts'
@@ -63,7 +63,7 @@ export function createPassJournal(owner = '', storage = createPatientStorage()):
   }
 }
 
-export function createSittingStorage(owner = '', storage = createPatientStorage()): SittingStorage {
+export function createActivityStorage(owner = '', storage = createPatientStorage()): ActivityStorage {
   const keyOf = (name: string): string => `faultline:sitting:${owner === '' ? '' : `${owner}:`}${name}`
   return {
     read: (name) => storage.read(keyOf(name)),

@@ -1,5 +1,5 @@
-import type { StorePorts } from '../ports.ts'
 import type { TabMessage } from './types.ts'
+import type { BasePorts } from '../ports.ts'
 
 /** How often (ms) a waiting tab asks for the owner, and after how many unanswered questions it takes over. */
 const ASK_EVERY_MS = 1000
@@ -14,7 +14,7 @@ const MAX_UNANSWERED = 3
  */
 export class Ownership {
   readonly #from: { lessonId: string; tab: string }
-  readonly #ports: Pick<StorePorts, 'tabs' | 'timers'>
+  readonly #ports: Pick<BasePorts, 'tabs' | 'timers'>
   readonly #onChange: (isOwner: boolean) => void
   #isOwner = true
   /** Grows with each takeover. Of two owners, the one with the later term stays, or else the one with the greater id. */
@@ -26,7 +26,7 @@ export class Ownership {
   /** `lessonId` names what is owned, and `tab` is unique. `onChange` is not called before `claim`. */
   constructor(
     from: { lessonId: string; tab: string },
-    ports: Pick<StorePorts, 'tabs' | 'timers'>,
+    ports: Pick<BasePorts, 'tabs' | 'timers'>,
     onChange: (isOwner: boolean) => void,
   ) {
     this.#from = from

@@ -104,15 +104,6 @@ export interface FolderJournal {
   clear(folderId: string): void
 }
 
-/** The latest checkpoint of each sitting: a head that describes it, and named parts. Each call may reject. */
-export interface CheckpointStorage {
-  put(sitting: string, name: string, part: Blob): Promise<void>
-  /** Atomically replaces the head and removes all parts except `names`. Rejects if one of those is missing. */
-  commit(sitting: string, head: unknown, names: string[]): Promise<void>
-  read(sitting: string): Promise<{ head: unknown; parts: Map<string, Blob> } | null>
-  remove(sitting: string): Promise<void>
-}
-
 /** The variant of each lesson that was drawn for the learner. */
 export interface VariantStorage {
   read(lessonId: string): unknown

@@ -15,6 +15,7 @@ import { offerUndo } from '../../../workbench/commands/undo.ts'
 import { useKeyListener } from './use-key-listener.ts'
 import { CommandContext } from '../../../workbench/commands/use-command.ts'
 import { lazyDialog } from '../../../design/lazy.tsx'
+import type { PlaygroundApp } from '../../../playground/stores/ports.ts'
 
 const SolutionDialog = lazyDialog(() => import('../../../lesson/SolutionDialog.tsx'))
 const VersionsDialog = lazyDialog(() => import('../../../workbench/versions/VersionsDialog.tsx'))
@@ -38,7 +39,7 @@ type Overlay =
 
 /** The lesson's commands, their keys, and the dialogs that some of them open. */
 export function LessonCommands({ children }: { children: ReactNode }) {
-  const app = useAppStores()
+  const app = useAppStores<PlaygroundApp>()
   const stores = useLessonStores()
   const [, navigate] = useLocation()
   const [overlay, setOverlay] = useState<Overlay>(null)

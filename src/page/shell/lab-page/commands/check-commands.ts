@@ -1,6 +1,6 @@
-import { hasPassed } from '../../../shared/stores/progress/progress.ts'
+import { hasPassed } from '../../../lab/stores/checks.ts'
 import { passedEarlier } from '../../../lesson/stores/passed-earlier.ts'
-import type { AppStores } from '../../stores/stores.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
 import type { LessonStores } from '../../../lab/index.ts'
 import { findDueDefence } from '../../../course/due-defence.ts'
 import { findNextDestination } from '../../../course/next-lesson.ts'
@@ -8,6 +8,7 @@ import { getPathName } from '../../../course/path-name.ts'
 import { findLessonPosition } from '../../../course/lesson-position.ts'
 import { enterNow } from '../../../workbench/ensure-lab.ts'
 import type { Command, PageActions } from '../../../shared/command.ts'
+import type { VersionedStores } from '../../../workbench/versions/stores/versions.ts'
 
 /** Runs the checks. Once every check has passed, the same key leads on. */
 export function checkCommands(
@@ -52,7 +53,7 @@ export function checkCommands(
 }
 
 /** The learner's own tests, and the versions that Check has kept. */
-export function testCommands(stores: LessonStores, page: PageActions): Command[] {
+export function testCommands(stores: VersionedStores, page: PageActions): Command[] {
   const pytest: Command = {
     id: 'pytest',
     title: 'Run my tests with pytest',

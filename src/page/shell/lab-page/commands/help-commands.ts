@@ -1,6 +1,6 @@
 import { findCurrentFailure, findNextHelp, getChosenCheck } from '../../../lesson/help/stores/help-steps.ts'
 import { isOwnProject, type LessonStores } from '../../../lab/index.ts'
-import type { AppStores } from '../../stores/stores.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
 import { NOT_LOADED } from '../../../design/index.ts'
 import type { Command, PageActions } from '../../../shared/command.ts'
 

@@ -1,5 +1,5 @@
 import { isLive, type LessonStores } from '../../../lab/index.ts'
-import type { AppStores } from '../../stores/stores.ts'
+import type { AppStores } from '../../../shared/stores/app-stores.ts'
 import { isLargeProject } from '../../../workbench/files/sidebar-view.ts'
 import type { Control } from '../../../workbench/introduced-controls.ts'
 import { getLayout } from '../../../workbench/layout-mode.ts'

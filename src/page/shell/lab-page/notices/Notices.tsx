@@ -25,7 +25,7 @@ export function Notices() {
   const hasWorkspaceNotices = useHasWorkspaceNotices()
   const hasWentBack = useRun(({ left }) => left.length > 0)
   const runsElsewhere = useRun(({ fallback }) => fallback !== null)
-  const { shared, sitting } = useLessonStores()
+  const { shared, kind } = useLessonStores()
   const hasCluster = useRun(({ began, status }) => began?.lab.cluster !== undefined && isLive({ status }))
   return (
     <div className={styles.notices} {...{ [NOTICES_ATTRIBUTE]: '' }}>
@@ -37,7 +37,7 @@ export function Notices() {
       <LazyPackageNotices>
         <ComposeChanged />
       </LazyPackageNotices>
-      {hasCluster && shared === null && sitting === undefined && (
+      {hasCluster && shared === null && kind !== 'sitting' && (
         <Suspense>
           <ClusterNotices />
         </Suspense>

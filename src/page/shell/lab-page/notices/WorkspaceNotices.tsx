@@ -8,6 +8,7 @@ import { Notice } from '../../../workbench/Notice.tsx'
 import styles from '../../../workbench/Notices.module.css'
 import { findLabFile } from '../../../../contract/lab.ts'
 import { lazyDialog, lazyPart } from '../../../design/lazy.tsx'
+import type { ProjectStores } from '../../../playground/stores/types.ts'
 
 const ConflictNotice = lazyPart(() => import('./ConflictNotice.tsx'))
 const CorrectionsDialog = lazyDialog(() => import('./CorrectionsDialog.tsx'))
@@ -32,7 +33,7 @@ export default function WorkspaceNotices() {
 }
 
 function OtherTab() {
-  const { autosave, folder, playground } = useLessonStores()
+  const { autosave, folder, playground } = useLessonStores<ProjectStores>()
   const subject = playground === undefined ? 'lesson' : 'project'
   const hold = useWorkspace((workspace) => workspace.hold)
   // A shared run already has its banner at the top of the page.

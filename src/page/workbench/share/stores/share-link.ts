@@ -9,7 +9,7 @@ import {
 } from '../../../shared/stores/contract.ts'
 import { computeFileEdits } from '../../../shared/stores/files.ts'
 import { extractCommands } from '../../../lab/stores/run/past-run.ts'
-import type { RunLinks, StorePorts } from '../../../shared/stores/ports.ts'
+import type { RunLinks, LabPorts } from '../../../lab/stores/ports.ts'
 import type { ShareOptions } from '../../../lab/stores/share-options.ts'
 import { findMomentInView, type ViewSelection, type RunRecording } from '../../../lab/stores/shared-moment.ts'
 
@@ -18,7 +18,7 @@ export async function buildSharePath(
   lesson: Lesson,
   run: RunRecording,
   ui: ViewSelection,
-  ports: Pick<StorePorts, 'links'>,
+  ports: Pick<LabPorts, 'links'>,
   options: ShareOptions = {},
   published: unknown = lesson,
 ): Promise<string> {
@@ -29,7 +29,7 @@ export async function buildSharePath(
 export async function writeSharePath(
   link: RunLink,
   { published, events }: { published: unknown; events: readonly LabEvent[] },
-  ports: Pick<StorePorts, 'links'>,
+  ports: Pick<LabPorts, 'links'>,
   { withSecrets = false, onSecrets }: ShareOptions = {},
 ): Promise<string> {
   const [links, { linkWithoutSecrets }] = await Promise.all([
@@ -46,7 +46,7 @@ export async function buildRunLink(
   lesson: Lesson,
   run: RunRecording,
   ui: ViewSelection,
-  ports: Pick<StorePorts, 'links'>,
+  ports: Pick<LabPorts, 'links'>,
 ): Promise<RunLink> {
   const { events, clock, began } = run
   const { found } = ui

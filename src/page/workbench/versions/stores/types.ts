@@ -1,4 +1,5 @@
 import type { FileEdits } from '../../../shared/stores/contract.ts'
+import type { BasePorts } from '../../../shared/stores/ports.ts'
 
 /** A lesson's files at one moment. */
 export interface Version {
@@ -28,4 +29,9 @@ export interface VersionStorage {
   all(): Promise<LessonVersions[]>
   /** Replaces a lesson's versions in one transaction, and resolves to the new ones. */
   update(lessonId: string, change: (stored: Version[]) => Version[]): Promise<Version[]>
+}
+
+export interface VersionPorts extends BasePorts {
+  /** Where lessons keep the files of each Check. Loaded when first used. */
+  versionStorage(): Promise<VersionStorage>
 }

@@ -4,11 +4,12 @@ import type { Verdict } from '../../../shared/stores/contract.ts'
 import { applyEdits, computeFileEdits, type ProjectFiles } from '../../../shared/stores/files.ts'
 import { hasSameEdits } from '../../../lab/stores/saving/journal-steps.ts'
 import { retrier } from '../../../shared/stores/storage/retry.ts'
-import type { LessonProgress, StorePorts } from '../../../shared/stores/ports.ts'
+import type { LessonProgress } from '../../../shared/stores/ports.ts'
 import { canLoseUnaidedPass, type ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { canEdit, type WorkspaceStore } from '../../../lab/stores/workspace.ts'
 import { mergeVersions } from './merge.ts'
-import type { Version } from './types.ts'
+import type { Version, VersionPorts } from './types.ts'
+import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
 
 interface VersionsState {
   /** Latest first. */
@@ -31,6 +32,11 @@ interface VersionsState {
 
 export type VersionsStore = StoreApi<VersionsState>
 
+export interface VersionedStores extends LessonStores {
+  /** The files of each Check. Only in the learner's own work on a lesson. Loaded when first used. */
+  versions?: () => Promise<VersionsStore>
+}
+
 const NOT_STORED = 'These versions last only while this page is open: the browser’s storage is full or blocked.'
 
 /** [U58] The versions of a lesson's files that the learner can compare and restore. */
@@ -38,7 +44,7 @@ export function createVersions(
   lessonId: string,
   workspace: WorkspaceStore,
   progress: ProgressStore,
-  ports: Pick<StorePorts, 'versionStorage' | 'now' | 'timers'>,
+  ports: Pick<VersionPorts, 'versionStorage' | 'now' | 'timers'>,
 ): VersionsStore {
   const { start } = workspace.getState()
   /** Those that the browser has refused so far. */

@@ -1,10 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { StorePorts } from '../../../shared/stores/ports.ts'
-import type { IsAsked } from '../../../practice/daily/stores/daily-review.ts'
-import type { Plan } from '../../../practice/daily/stores/schedule.ts'
-import type { AppStores } from '../../../shell/stores/stores.ts'
-import { readStudyDays, toLocalDay } from '../../../shared/stores/progress/study-days.ts'
-import type { UnfinishedSitting } from '../../../home/stores/find.ts'
+import type { IsAsked, Plan } from './history.ts'
+import type { AppStores } from '../../shared/stores/app-stores.ts'
+import { readStudyDays, toLocalDay } from '../../shared/stores/progress/study-days.ts'
+import type { Ns } from '../../../lib/time.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
 export interface UnfinishedState {
   /** False until it is known whether any lesson is unfinished. */
@@ -27,31 +26,56 @@ export interface UnfinishedState {
   watch(this: void, isAsked?: IsAsked): () => void
 }
 
+export interface WorkFinder {
+  findEditedLessons(): Promise<string[]>
+  findDefences(): string[]
+  /** Returns a function that says where each of them stands at the moment. */
+  findSittings(): Promise<() => UnfinishedSitting[]>
+}
+
+/** Both are loaded when first used. */
+export interface UnfinishedApp extends AppStores {
+  workFinder(): Promise<WorkFinder>
+  dailyReview?(): Promise<{ plan(isAsked: IsAsked): Promise<Plan> }>
+}
+
 type UnfinishedStore = StoreApi<UnfinishedState>
+
+/** Where a sitting without a result stands. */
+export type Standing =
+  /** `left`: the time on its clock, in whole seconds. */
+  | { state: 'running'; left: Ns }
+  /** `pauseLeft`: the ms until the clock runs by itself; null if it never does. */
+  | { state: 'paused'; left: Ns; pauseLeft: number | null }
+  /** `ended`: it is handed in, or its time is up. `outdated`: the site lacks its edition. `unknown`: it failed to load. */
+  | { state: 'ended' | 'outdated' | 'unknown' }
+
+/** A drill, an exam or the incident of the day that has no result yet. */
+export type UnfinishedSitting = Standing & { lessonId: string; isDaily: boolean }
 
 const [SECOND, MINUTE] = [1000, 60_000]
 const NO_REVIEW: Plan = { today: [], more: [], postponed: 0, done: 0, next: null }
 
 /** [U114] Whatever the learner has left unfinished, or is due to do. */
-export const unfinishedOf = (app: AppStores): UnfinishedStore => app.storeOf(createUnfinished)
+export const unfinishedOf = (app: UnfinishedApp): UnfinishedStore => app.storeOf(createUnfinished)
 
-function createUnfinished(app: AppStores, ports: StorePorts): UnfinishedStore {
+function createUnfinished(app: UnfinishedApp, ports: BasePorts): UnfinishedStore {
   let readSittings = (): UnfinishedSitting[] => []
   let rounds = 0
   const hasResults = (): boolean => Object.keys(app.progress.getState().byLesson).length > 0
 
   /** [U18] A first visit downloads none of the code that looks for work. Beginning a sitting notes a day of study. */
   async function hasBeenHere(): Promise<boolean> {
-    if (hasResults() || app.settings.getState().lastLesson !== '' || readStudyDays(ports.sittings).length > 0)
+    if (hasResults() || app.settings.getState().lastLesson !== '' || readStudyDays(ports.activity).length > 0)
       return true
     return ((await ports.drafts.ids?.()) ?? []).length > 0
   }
 
   async function findWork(show: (found: Partial<UnfinishedState>) => boolean): Promise<void> {
     if (!(await hasBeenHere())) return
-    const { findDefences, findEditedLessons, findSittings } = await import('../../../home/stores/find.ts')
-    show({ lessons: await findEditedLessons(app, ports), defences: findDefences(app, ports), isLoaded: true })
-    const read = await findSittings(app, ports)
+    const { findDefences, findEditedLessons, findSittings } = await app.workFinder()
+    show({ lessons: await findEditedLessons(), defences: findDefences(), isLoaded: true })
+    const read = await findSittings()
     if (show({ sittings: read() })) readSittings = read
   }
 

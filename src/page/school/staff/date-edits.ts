@@ -1,7 +1,7 @@
-import type { ClassPolicies, Policy } from '../../../../contract/school-teach.ts'
-import { addDays } from '../../../../lib/time-zone.ts'
-import { fromField, TIME_FIELD, TIME_ZONE, toField } from '../../staff/times.ts'
-import { percent } from '../../staff/format-text.ts'
+import type { ClassPolicies, Policy } from '../../../contract/school-teach.ts'
+import { addDays } from '../../../lib/time-zone.ts'
+import { fromField, TIME_FIELD, TIME_ZONE, toField } from './times.ts'
+import { percent } from './format-text.ts'
 
 const SHARE = { type: 'number', min: 0, max: 100, step: 'any', required: true }
 

@@ -1,11 +1,11 @@
-import { MINUTE } from '../../course/sitting/plan.ts'
-import { countText } from '../../views/reducers/units.ts'
-import { findFirstFailure } from '../shared/stores/progress/check-summary.ts'
-import { onChange } from '../lab/stores/follow-runs.ts'
-import { isOwnProject, type LessonStores } from '../lab/index.ts'
-import { isStarting, type RunState, type RunStore } from '../lab/stores/run/state.ts'
-import { commonPrefixLength } from '../lab/stores/run/time-travel.ts'
-import { checkNews, LabAnnouncer } from './announcements.ts'
+import { MINUTE } from '../../../course/sitting/plan.ts'
+import { countText } from '../../../views/reducers/units.ts'
+import { findFirstFailure } from '../../shared/stores/progress/check-summary.ts'
+import { onChange } from '../../lab/stores/follow-runs.ts'
+import { isOwnProject, commonPrefixLength } from '../../lab/index.ts'
+import { isStarting, type RunState, type RunStore } from '../../lab/stores/run/state.ts'
+import { checkNews, LabAnnouncer } from '../../workbench/announcements.ts'
+import type { SittingStores } from '../../sittings/stores/state.ts'
 
 type Say = (words: string) => void
 
@@ -20,7 +20,7 @@ const WARNINGS = [1, 5]
  * [U43] Tells screen readers what happens in a lab, until the returned function is called. The live region is outside
  * the panes, because a region in a hidden pane says nothing.
  */
-export function announceLab(stores: LessonStores): () => void {
+export function announceLab(stores: SittingStores): () => void {
   const { run, checks, sitting } = stores
   const region = Object.assign(document.createElement('div'), {
     className: 'visually-hidden',

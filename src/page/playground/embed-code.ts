@@ -1,4 +1,4 @@
-import { escapeHtml } from '../../../lib/escape-html.ts'
+import { escapeHtml } from '../../lib/escape-html.ts'
 
 /** Returns the HTML that shows a link's lab inside another page. */
 export const embedCode = (link: string, name: string): string =>

@@ -1,35 +1,35 @@
 import type { Lesson, LessonCard } from '../../shared/stores/contract.ts'
 import { hasUnfinishedDefence } from '../../practice/defence/stores/saved-defence.ts'
 import { loadDraft } from '../../lab/stores/saving/autosave.ts'
-import type { StorePorts } from '../../shared/stores/ports.ts'
 import { isComplete, type ProgressStore } from '../../shared/stores/progress/progress.ts'
-import type { Standing } from '../../sittings/stores/clock.ts'
+import type { Standing, UnfinishedSitting, WorkFinder } from '../../course/stores/unfinished.ts'
 import type { Seat } from '../../sittings/stores/open.ts'
 import { awaitsResult, KeptSitting, TODAY } from '../../sittings/stores/saved-sitting.ts'
+import type { BasePorts } from '../../shared/stores/ports.ts'
 
-export interface Course {
+interface Course {
   cards: readonly LessonCard[]
   progress: ProgressStore
   loadLesson(id: string): Promise<Lesson>
   seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
 }
 
-/** A drill, an exam or the incident of the day that has no result yet. */
-export type UnfinishedSitting = Standing & { lessonId: string; isDaily: boolean }
+export const createWorkFinder = (course: Course, ports: BasePorts): WorkFinder => ({
+  findEditedLessons: () => findEditedLessons(course, ports),
+  findDefences: () => course.cards.map(({ id }) => id).filter((id) => hasUnfinishedDefence(ports.activity, id)),
+  findSittings: () => findSittings(course, ports),
+})
 
 /** The lesson of a drill or an exam is there to play with, so edits in it begin nothing. */
-export async function findEditedLessons({ cards, progress }: Course, ports: StorePorts): Promise<string[]> {
+async function findEditedLessons({ cards, progress }: Course, ports: BasePorts): Promise<string[]> {
   const { byLesson } = progress.getState()
   const ids = cards.filter(({ id, isSitting }) => !isSitting && !isComplete(byLesson[id])).map(({ id }) => id)
   const loaded = await Promise.all(ids.map((id) => loadDraft(id, ports)))
   return ids.filter((_, i) => Object.keys(loaded[i]!.draft?.edits ?? {}).length > 0)
 }
 
-export const findDefences = ({ cards }: Course, { sittings }: StorePorts): string[] =>
-  cards.map(({ id }) => id).filter((id) => hasUnfinishedDefence(sittings, id))
-
-/** Returns a function that says where each of them stands at the moment. A school keeps its exams' clocks itself. */
-export async function findSittings(app: Course, ports: StorePorts): Promise<() => UnfinishedSitting[]> {
+/** A school keeps its exams' clocks itself. */
+async function findSittings(app: Course, ports: BasePorts): Promise<() => UnfinishedSitting[]> {
   const daily = app.cards.find((card) => card.daily)
   const places = [
     ...app.cards
@@ -37,7 +37,7 @@ export async function findSittings(app: Course, ports: StorePorts): Promise<() =
       .map(({ id }) => ({ lessonId: id, isDaily: false })),
     ...(daily ? [{ lessonId: daily.id, isDaily: true }] : []),
   ].filter(({ lessonId, isDaily }) => {
-    const kept = new KeptSitting(ports.sittings, isDaily ? TODAY : lessonId).read()
+    const kept = new KeptSitting(ports.activity, isDaily ? TODAY : lessonId).read()
     return kept !== null && awaitsResult(kept.record)
   })
   const readers = await Promise.all(places.map(({ lessonId, isDaily }) => openReader(app, lessonId, isDaily)))

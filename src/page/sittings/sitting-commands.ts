@@ -1,5 +1,5 @@
-import type { LessonStores } from '../../lab/index.ts'
-import type { Command, PageActions } from '../../shared/command.ts'
+import type { Command, PageActions } from '../shared/command.ts'
+import type { SittingStores } from './stores/state.ts'
 
 /** A drill or an exam has neither checks nor a solution to look at. */
 const OF_LESSONS = /^(check|checks-ahead|go-on|solution|panel-checks)$/
@@ -11,7 +11,7 @@ const COPIES = /^(share|copy-to-playground)$/
 /** Fits the commands to a drill or an exam. Those of other lessons stay as they are. */
 export function adaptCommandsToSitting(
   commands: Command[],
-  { lesson, sitting, run, ui }: LessonStores,
+  { lesson, sitting, run, ui }: SittingStores,
   page: PageActions,
 ): Command[] {
   if (lesson.sitting === undefined) return commands
