@@ -27,7 +27,7 @@ export function examBrowser(test: TestSchool, { who, classId, id }: { who: Perso
     )
     const endings: string[] = []
     const stores = await (
-      await app.examSeat(EXAM, classId)
+      await app.schoolExam(EXAM, classId)
     ).open(id, {
       onOver: () => endings.push('over'),
       onRefusal: (reason) => endings.push(reason),

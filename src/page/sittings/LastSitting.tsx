@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useAppStores } from '../shared/hooks.tsx'
 import type { FinishedSitting } from './stores/saved-sitting.ts'
-import type { Seat, SittingApp } from './stores/open.ts'
+import type { LatestSitting, SittingApp } from './stores/open.ts'
 import { useHasInstructor } from '../shared/use-has-instructor.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
@@ -9,14 +9,14 @@ import { SaveButton } from './SaveButton.tsx'
 import styles from './scoring/sitting.module.css'
 
 interface Props {
-  seat: Seat
+  latest: LatestSitting
   isOutdated: boolean
   finished: FinishedSitting | null
   onChange(): void
 }
 
 /** [Z12] Says what has become of the candidate's last sitting, before they begin another. */
-export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
+export function LastSitting({ latest, isOutdated, finished, onChange }: Props) {
   const hasInstructor = useHasInstructor()
   if (finished) {
     return (
@@ -31,11 +31,11 @@ export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
     )
   }
   if (!isOutdated) return null
-  if (seat.day() !== undefined) {
+  if (latest.day() !== undefined) {
     return <p>The course has been updated, so your earlier attempt cannot be opened. You can begin again.</p>
   }
   const handIn = () => {
-    seat.handInAsItStands()
+    latest.handInAsItStands()
     onChange()
   }
   return (

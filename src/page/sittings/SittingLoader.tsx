@@ -3,7 +3,7 @@ import { CloudOff, Compass } from 'lucide-react'
 import { useLocation } from 'wouter'
 import type { Lesson } from '../../contract/lesson.ts'
 import { useAppStores } from '../shared/hooks.tsx'
-import type { Seat, SittingApp } from './stores/open.ts'
+import type { LatestSitting, SittingApp } from './stores/open.ts'
 import { Button } from '../design/index.ts'
 import { LessonSkeleton } from '../workbench/LessonSkeleton.tsx'
 import { Message } from '../shared/Message.tsx'
@@ -19,59 +19,69 @@ const TODAY = 'The incident of the day'
  * or if a new one is wanted.
  */
 export function SittingLoader({ id, isNew = false }: { id?: string; isNew?: boolean }) {
-  const { cards, loadLesson, seatAt } = useAppStores<SittingApp>()
+  const { cards, loadLesson, latestSitting } = useAppStores<SittingApp>()
   const { ExamPage } = useSchoolSlots()
   const card = cards.find((one) => (id === undefined ? one.daily : one.id === id))
-  const [found, setFound] = useState<{ lesson: Lesson; seat: Seat | null } | Error | null>(null)
+  const [found, setFound] = useState<{ lesson: Lesson; latest: LatestSitting | null } | Error | null>(null)
   useEffect(() => {
     if (card === undefined) return
     void loadLesson(card.id)
-      .then(async (lesson) => ({ lesson, seat: await seatAt(lesson, id === undefined) }))
+      .then(async (lesson) => ({ lesson, latest: await latestSitting(lesson, id === undefined) }))
       .then(setFound, setFound)
-  }, [card, id, loadLesson, seatAt])
+  }, [card, id, loadLesson, latestSitting])
   const title = id === undefined ? TODAY : (card?.title ?? '')
   const gone = <Gone id={id} />
-  if (card === undefined || (found !== null && 'seat' in found && found.seat === null))
+  if (card === undefined || (found !== null && 'latest' in found && found.latest === null))
     return !ExamPage || id === undefined ? gone : <ExamPage id={id} lesson={null} isNew={isNew} gone={gone} />
   if (found === null) return <LessonSkeleton title={title} />
   if (found instanceof Error) return <NotLoaded id={id} error={found} again={() => location.reload()} />
   if (ExamPage && card.isExam) return <ExamPage id={card.id} lesson={found.lesson} isNew={isNew} gone={gone} />
-  return <AtSeat key={String(isNew)} title={title} lesson={found.lesson} seat={found.seat!} isNew={isNew} />
+  return <SittingPage key={String(isNew)} title={title} lesson={found.lesson} latest={found.latest!} isNew={isNew} />
 }
 
-function AtSeat({ title, lesson, seat, isNew }: { title: string; lesson: Lesson; seat: Seat; isNew: boolean }) {
+function SittingPage({
+  title,
+  lesson,
+  latest,
+  isNew,
+}: {
+  title: string
+  lesson: Lesson
+  latest: LatestSitting
+  isNew: boolean
+}) {
   const [, navigate] = useLocation()
-  const look = () => ({ status: seat.status(), finished: seat.finished() })
+  const look = () => ({ status: latest.status(), finished: latest.finished() })
   const [{ status, finished }, setLast] = useState(look)
   /** The seed of a sitting that waits for the candidate's consent to replace the last one. */
   const [waiting, setWaiting] = useState<number | null>(null)
-  const open = useCallback(() => seat.open(), [seat])
+  const open = useCallback(() => latest.open(), [latest])
   const refresh = () => setLast(look())
   const begin = (seed: number) => {
     // A sitting that goes on is never replaced. Another tab may have begun one since this page was opened.
     // The incident of the day allows one attempt, so a finished one stays too.
-    const last = seat.status()
-    if (last !== 'begun' && (last !== 'over' || seat.day() === undefined)) seat.begin(seed)
+    const last = latest.status()
+    if (last !== 'begun' && (last !== 'over' || latest.day() === undefined)) latest.begin(seed)
     setWaiting(null)
     refresh()
     if (isNew) navigate(`/sitting/${lesson.id}`, { replace: true })
   }
   const askOrBegin = (seed: number) => {
     const now = look()
-    const wouldLose = now.finished ? !now.finished.isSaved : now.status === 'outdated' && seat.day() === undefined
+    const wouldLose = now.finished ? !now.finished.isSaved : now.status === 'outdated' && latest.day() === undefined
     if (!wouldLose) return begin(seed)
     setLast(now)
     setWaiting(seed)
   }
   if (waiting === null && (status === 'begun' || (status === 'over' && !isNew))) {
-    const id = seat.day() === undefined ? lesson.id : undefined
+    const id = latest.day() === undefined ? lesson.id : undefined
     return (
       <Opened title={title} open={open} failed={(error, again) => <NotLoaded id={id} error={error} again={again} />} />
     )
   }
   return (
-    <Conditions title={title} lesson={lesson} day={seat.day()} onBegin={askOrBegin}>
-      <LastSitting seat={seat} isOutdated={status === 'outdated'} finished={finished} onChange={refresh} />
+    <Conditions title={title} lesson={lesson} day={latest.day()} onBegin={askOrBegin}>
+      <LastSitting latest={latest} isOutdated={status === 'outdated'} finished={finished} onChange={refresh} />
       {waiting !== null && (
         <ReplaceDialog
           finished={finished}

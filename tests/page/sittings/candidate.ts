@@ -31,9 +31,9 @@ export function candidate(given = lesson) {
       onCommand: (run, command) => run.emit({ kind: 'command', t: now, process: '', step: 7, command }),
     })
     const { app, timers, end } = visit(runtime)
-    const seat = (await app.seatAt(current, isDaily))!
-    if (seat.status() === 'none') seat.begin(1)
-    const stores = await seat.open()
+    const latest = (await app.latestSitting(current, isDaily))!
+    if (latest.status() === 'none') latest.begin(1)
+    const stores = await latest.open()
     await settle()
     const played = new Map<FakeRun, number>()
     const runTo = (t: number, pace: Parameters<FakeRun['clock']>[1]) => {
@@ -60,7 +60,7 @@ export function candidate(given = lesson) {
     return {
       ...stores,
       app,
-      seat,
+      latest,
       timers,
       runtime,
       runTo,

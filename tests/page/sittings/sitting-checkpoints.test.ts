@@ -62,9 +62,9 @@ function candidate() {
       { cards: [], loadLesson: async () => lesson },
       { ...ports, runtime, readLab, checkpoints: async () => stored.storage },
     )
-    const seat = (await app.seatAt(lesson, false))!
-    if (seat.status() === 'none') seat.begin(1)
-    const stores = await seat.open()
+    const latest = (await app.latestSitting(lesson, false))!
+    if (latest.status() === 'none') latest.begin(1)
+    const stores = await latest.open()
     const started = (runs: number) => vi.waitFor(() => expect(fake.runs[runs - 1]?.paces).not.toHaveLength(0))
     await started(1)
     const moveTo = (seconds: number, isPaused = false): void => {
@@ -84,7 +84,7 @@ function candidate() {
     }
     const state = () => stores.sitting!.getState()
     const times = () => stores.run.getState().events.map(({ t }) => t / SECOND)
-    return { ...stores, seat, fake, given, afresh, started, moveTo, runTo, saveAt, state, times, kill: end }
+    return { ...stores, latest, fake, given, afresh, started, moveTo, runTo, saveAt, state, times, kill: end }
   }
   return { tab, stored, browser }
 }
@@ -208,6 +208,6 @@ it('[Z13] the checkpoint is removed when the sitting is over, or replaced', asyn
   expect([over.stored.head, over.stored.parts.size]).toEqual([null, 0])
 
   const replaced = await closed()
-  replaced.first.seat.begin(2)
+  replaced.first.latest.begin(2)
   await vi.waitFor(() => expect(replaced.stored.head).toBeNull())
 })

@@ -32,7 +32,7 @@ it('[Z22] a tab that still shows the last sitting leaves the next one alone', as
   first.arrive()
   await vi.waitFor(() => expect(first.state().result).not.toBeNull())
   await first.dispose()
-  first.seat.begin(2)
+  first.latest.begin(2)
   const stored = new Map(browser.sittings)
   await second.autosave.takeOver()
   await settle()

@@ -92,10 +92,10 @@ describe('[Z23] a hidden tab', () => {
 describe('[Z8] at midnight', () => {
   it('a page that was left open begins the incident of the new day', async () => {
     const { visit, away } = candidate()
-    const seat = (await visit().app.seatAt(lesson, true))!
+    const latest = (await visit().app.latestSitting(lesson, true))!
     away(13 * HOUR)
-    seat.begin(0)
-    expect((await seat.open()).sitting!.getState().record).toMatchObject({ day: '2027-01-02', seed: 20270102 })
+    latest.begin(0)
+    expect((await latest.open()).sitting!.getState().record).toMatchObject({ day: '2027-01-02', seed: 20270102 })
   })
 
   it('an incident that is under way can be finished, even if the tab closes before its result', async () => {
@@ -106,9 +106,9 @@ describe('[Z8] at midnight', () => {
     first.pass(60)
     first.state().handIn()
     first.kill()
-    const { arrive, app, seat } = await tab(true)
+    const { arrive, app, latest } = await tab(true)
     arrive()
     await vi.waitFor(async () => expect(await app.loadIncidents()).toEqual([{ day: '2027-01-01', passed: false }]))
-    expect(seat.status()).toBe('none')
+    expect(latest.status()).toBe('none')
   })
 })

@@ -123,12 +123,12 @@ it('[Z4] hands in when the time is up, also if nobody is there, and keeps the re
   const { first, tab, away } = await begun()
   first.kill()
   away(3600)
-  const { arrive, state, app, seat } = await tab()
+  const { arrive, state, app, latest } = await tab()
   expect([arrive(), state().phase, arrive()]).toEqual([600, 'hands-off', 690])
   await vi.waitFor(() =>
     expect(app.progress.getState().byLesson[lesson.id]).toMatchObject({ points: 2, pointsMax: 14, passed: [] }),
   )
-  expect([state().result?.passed, state().record.handedIn, seat.status()]).toEqual([false, 600 * SECOND, 'over'])
+  expect([state().result?.passed, state().record.handedIn, latest.status()]).toEqual([false, 600 * SECOND, 'over'])
 })
 
 it('[Z4] a second tab leaves the sitting to the first', async () => {
@@ -259,7 +259,7 @@ it('[Z16] a sitting goes on with its own tasks and edition after tasks were adde
   first.kill()
   update(await quiz(GROWN_QUIZ))
   const second = await tab()
-  expect(second.seat.status()).toBe('begun')
+  expect(second.latest.status()).toBe('begun')
   expect(second.state().plan.files).toEqual(first.state().plan.files)
   expect(second.state().record.versions?.edition).toBe('first')
 })
@@ -268,7 +268,7 @@ it('[Z12] a sitting whose edition the site has lost is outdated', async () => {
   const { first, tab, update } = await begun()
   first.kill()
   update(await quiz(GROWN_QUIZ), { isLost: true })
-  expect((await tab()).seat.status()).toBe('outdated')
+  expect((await tab()).latest.status()).toBe('outdated')
 })
 
 it('[Z17] Deploy applies manifests and shows what kubectl objects to, and releases bring no mail', async () => {
@@ -304,7 +304,7 @@ it('[Z12] a finished sitting keeps its hash and its versions when an updated sit
   first.state().handIn()
   first.arrive()
   await vi.waitFor(() => expect(first.state().result).not.toBeNull())
-  const file = first.seat.finished()!.save()
+  const file = first.latest.finished()!.save()
   first.kill()
   update()
   const second = await tab()
@@ -318,13 +318,13 @@ it('[Z12] a finished sitting keeps its hash and its versions when an updated sit
 it('[Z12] having saved one sitting does not count for the next', async () => {
   const { first, tab } = await begun()
   first.state().handIn()
-  expect(first.seat.finished()).toMatchObject({ isSaved: false })
+  expect(first.latest.finished()).toMatchObject({ isSaved: false })
   first.state().save()
-  expect(first.seat.finished()).toMatchObject({ isSaved: true })
+  expect(first.latest.finished()).toMatchObject({ isSaved: true })
   await first.dispose()
-  first.seat.begin(1)
+  first.latest.begin(1)
   const second = await tab()
   second.arrive()
   second.state().handIn()
-  expect(second.seat.finished()).toMatchObject({ isSaved: false })
+  expect(second.latest.finished()).toMatchObject({ isSaved: false })
 })

@@ -3,7 +3,7 @@ import { hasUnfinishedDefence } from '../../practice/defence/stores/saved-defenc
 import { loadDraft } from '../../lab/stores/saving/autosave.ts'
 import { isComplete, type ProgressStore } from '../../shared/stores/progress/progress.ts'
 import type { Standing, UnfinishedSitting, WorkFinder } from '../../course/stores/unfinished.ts'
-import type { Seat } from '../../sittings/stores/open.ts'
+import type { LatestSitting } from '../../sittings/stores/open.ts'
 import { awaitsResult, KeptSitting, TODAY } from '../../sittings/stores/saved-sitting.ts'
 import type { BasePorts } from '../../shared/stores/ports.ts'
 
@@ -11,7 +11,7 @@ interface Course {
   cards: readonly LessonCard[]
   progress: ProgressStore
   loadLesson(id: string): Promise<Lesson>
-  seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
+  latestSitting(lesson: Lesson, isDaily: boolean): Promise<LatestSitting | null>
 }
 
 export const createWorkFinder = (course: Course, ports: BasePorts): WorkFinder => ({
@@ -51,8 +51,8 @@ async function findSittings(app: Course, ports: BasePorts): Promise<() => Unfini
 /** The time limit is in the lesson. A sitting is shown even if that cannot be downloaded. */
 async function openReader(app: Course, lessonId: string, isDaily: boolean): Promise<() => Standing | null> {
   try {
-    const seat = await app.seatAt(await app.loadLesson(lessonId), isDaily)
-    return () => seat?.standing() ?? null
+    const latest = await app.latestSitting(await app.loadLesson(lessonId), isDaily)
+    return () => latest?.standing() ?? null
   } catch {
     return () => ({ state: 'unknown' })
   }

@@ -9,7 +9,7 @@ export interface Frontier {
   done: number
   of: number
   next: CodingStep
-  /** Failures that only later work can cure. */
+  /** Failures that only later work can fix. */
   later: CheckSummary[]
 }
 

@@ -169,17 +169,17 @@ function Continue({ classId, exam, minutes, until, onContinued }: Place & Sittin
 }
 
 function Running({ classId, exam: { lesson, title }, id, onOver }: Place & { id: string; onOver(id: string): void }) {
-  const { examSeat } = useAppStores<ExamApp>()
+  const { schoolExam } = useAppStores<ExamApp>()
   const [refusal, setRefusal] = useState('')
   const [restarts, setRestarts] = useState(0)
   const open = useCallback(
     async () =>
-      (await examSeat(lesson, classId)).open(id, {
+      (await schoolExam(lesson, classId)).open(id, {
         onOver: () => onOver(id),
         onRefusal: setRefusal,
         onRestart: () => setRestarts((before) => before + 1),
       }),
-    [examSeat, lesson, classId, id, onOver],
+    [schoolExam, lesson, classId, id, onOver],
   )
   if (refusal !== '') {
     const why = `${refusal} If you continue here, it goes on from the actions that the school has received.`

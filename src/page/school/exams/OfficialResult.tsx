@@ -23,14 +23,14 @@ interface Props {
 
 /** The school's result of the last sitting, and a line for each earlier one. */
 export function OfficialResult({ classId, exam: { lesson, sittings, wasContinued } }: Props) {
-  const { examSeat, cards } = useAppStores<ExamApp>()
+  const { schoolExam, cards } = useAppStores<ExamApp>()
   const [last, ...earlier] = sittings
   const { result, problem, ending, isHeld } = last!
   useEffect(() => {
     // There is no progress in an exam that has left the course.
     if (result && cards.some(({ id }) => id === lesson))
-      void examSeat(lesson, classId).then((seat) => seat.note(result))
-  }, [examSeat, cards, lesson, classId, result])
+      void schoolExam(lesson, classId).then((exam) => exam.note(result))
+  }, [schoolExam, cards, lesson, classId, result])
   return (
     <>
       <Section title="Official result">

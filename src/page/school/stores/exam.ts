@@ -24,7 +24,7 @@ interface Hooks {
 }
 
 /** A member's place in an exam that their school deals and times. */
-export interface ExamSeat {
+export interface SchoolExam {
   /** Takes a running sitting up on this device. */
   open(id: string, hooks: Hooks): Promise<SittingStores>
   /** Adds an official result to the learner's progress. */
@@ -33,14 +33,14 @@ export interface ExamSeat {
 
 export interface ExamApp extends AppStores {
   /** The learner's place in an exam that the school deals to this class. */
-  examSeat(lesson: string, classId: string): Promise<ExamSeat>
+  schoolExam(lesson: string, classId: string): Promise<SchoolExam>
 }
 
 /** Under which a sitting last ran in this browser. */
 const termsSchema = z.object({ id: z.string(), limit: z.number(), reopenings: z.int() })
 type Terms = z.infer<typeof termsSchema>
 
-export function examSeat(lesson: string, classId: string, around: SittingContext): ExamSeat {
+export function schoolExam(lesson: string, classId: string, around: SittingContext): SchoolExam {
   const { ports, progress } = around
   const school = ports.school!
   const storage = new KeptSitting(ports.activity, `${lesson}@${classId}`)

@@ -112,25 +112,25 @@ export function createStores(course: Course, ports: StorePorts): PageStores {
               openShared(lesson, link, settings, ports, { onReplaced: (own) => replaced.set(lesson.id, own) }),
             ),
       ),
-    async seatAt(lesson, isDaily) {
+    async latestSitting(lesson, isDaily) {
       const { sitting } = lesson
       if (sitting === undefined) return null
-      const seat = await (
+      const latest = await (
         await import('../../sittings/stores/open.ts')
-      ).createSeat({ ...lesson, sitting }, isDaily, {
+      ).findLatestSitting({ ...lesson, sitting }, isDaily, {
         settings,
         progress,
         ports,
       })
-      return { ...seat, open: () => whenClosed(seat.open) }
+      return { ...latest, open: () => whenClosed(latest.open) }
     },
-    async examSeat(lesson, classId) {
-      const seat = (await import('../../school/stores/exam.ts')).examSeat(lesson, classId, {
+    async schoolExam(lesson, classId) {
+      const exam = (await import('../../school/stores/exam.ts')).schoolExam(lesson, classId, {
         settings,
         progress,
         ports,
       })
-      return { ...seat, open: (...given) => whenClosed(() => seat.open(...given)) }
+      return { ...exam, open: (...given) => whenClosed(() => exam.open(...given)) }
     },
     finishedSitting: async (id) =>
       new (await import('../../sittings/stores/saved-sitting.ts')).KeptSitting(ports.activity, id).finished(),

@@ -47,18 +47,18 @@ export async function concludeSitting(
   if (day === undefined && (hasOtherRules || (first !== '' && first !== hash))) store.setState({ notice: UPDATED })
   const result = scoreSitting(plan, observations, { handedIn: handedIn!, report })
   const isRepairKnown = plan.rules.solutions && plan.tasks.length === 1 && plan.tasks[0]!.solution.length > 0
-  const trouble = isRepairKnown ? observations.seen.find(({ ok }) => !ok) : undefined
+  const failure = isRepairKnown ? observations.seen.find(({ ok }) => !ok) : undefined
   store.setState({
     result,
     line:
       day === undefined ? '' : shareLine(day, plan, observations.seen, { handedIn: handedIn!, passed: result.passed }),
-    pointOfNoReturn: trouble ? 'searching' : null,
+    pointOfNoReturn: failure ? 'searching' : null,
   })
   await onResult(result, store.getState().record)
-  if (!trouble) return
+  if (!failure) return
   const stage = { runtime: ports.runtime, lab: lab!, world: await ports.loadWorld(lesson), newId: ports.newId }
   // The search fails if another lab takes the sandbox. The result does not depend on it.
-  const t = await pointOfNoReturn(plan, trouble.t, stage, isClosed).catch(() => 'failed' as const)
+  const t = await pointOfNoReturn(plan, failure.t, stage, isClosed).catch(() => 'failed' as const)
   if (t === 'failed') return store.setState({ pointOfNoReturn: t })
   const event = t === null ? undefined : eventAt(events, t, plan)
   store.setState({

@@ -35,7 +35,7 @@ import { createLessonStores } from '../../lesson/stores/create-stores.ts'
 import type { SittingStores } from './state.ts'
 
 /** The candidate's latest sitting of a lesson, or that of today's incident. */
-export interface Seat {
+export interface LatestSitting {
   /** For the incident of the day: today's date in UTC, so that it is the same for everybody. */
   day(): string | undefined
   /** `outdated`: the site lacks the edition from which it was drawn. */
@@ -59,7 +59,7 @@ export interface SittingContext {
 
 export interface SittingApp extends AppStores {
   /** The learner's place in a drill or an exam, or in today's incident of that lesson; null for other lessons. */
-  seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
+  latestSitting(lesson: Lesson, isDaily: boolean): Promise<LatestSitting | null>
   /** The learner's last sitting of a lesson, if it was handed in. The course need not have the lesson any more. */
   finishedSitting(lessonId: string): Promise<FinishedSitting | null>
   /** The incidents of the day that the learner has handed in, latest first. */
@@ -69,11 +69,11 @@ export interface SittingApp extends AppStores {
 /** An incident of yesterday can be finished for so many milliseconds after the page has last seen it. */
 const OVER_MIDNIGHT = 3_600_000
 
-export async function createSeat(
+export async function findLatestSitting(
   lesson: Lesson & SittingLesson,
   isDaily: boolean,
   around: SittingContext,
-): Promise<Seat> {
+): Promise<LatestSitting> {
   const { ports } = around
   /** [Z8] A page may stay open past midnight. */
   const today = () => (isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined)

@@ -10,7 +10,7 @@ import { canEdit } from '../../../../src/page/lab/stores/workspace.ts'
 import { hasPassed } from '../../../../src/page/lab/stores/checks.ts'
 import { isLive } from '../../../../src/page/lab/stores/run/state.ts'
 import type { Session } from '../../../../src/page/shared/stores/school/client.ts'
-import type { Seat } from '../../../../src/page/sittings/stores/open.ts'
+import type { LatestSitting } from '../../../../src/page/sittings/stores/open.ts'
 import { unfinishedOf } from '../../../../src/page/course/stores/unfinished.ts'
 import type { Button, Person, Place, Screen } from '../browser.ts'
 import { listAccountButtons, listDeskButtons, type Buttons, type Question } from './buttons.ts'
@@ -27,7 +27,7 @@ interface View {
   place: Place
   stores?: ProjectStores & SittingStores
   /** Set while a sitting's conditions are shown. */
-  seat?: Seat
+  latest?: LatestSitting
   question?: Question | undefined
 }
 
@@ -126,9 +126,9 @@ export class Page {
       return { stores }
     }
     const lesson = await app.loadLesson(site.ids[place])
-    const seat = await app.seatAt(lesson, false)
-    if (seat === null) return { stores: await app.openLesson(lesson) }
-    return seat.status() === 'none' ? { seat } : { stores: await seat.open() }
+    const latest = await app.latestSitting(lesson, false)
+    if (latest === null) return { stores: await app.openLesson(lesson) }
+    return latest.status() === 'none' ? { latest } : { stores: await latest.open() }
   }
 
   /** The person goes back to their oldest one. */
@@ -148,11 +148,11 @@ export class Page {
   #buttons(): Buttons {
     const [app, view] = [this.#app, this.#view]
     if (view === null) return {}
-    const { place, stores, seat, question } = view
+    const { place, stores, latest, question } = view
     const ask = (asked: Question | undefined): void => void (view.question = asked)
     if (question) return { confirm: () => (ask(undefined), question.confirm()), cancel: () => ask(undefined) }
     if (stores) return listDeskButtons(app, stores, ask)
-    if (seat) return { begin: () => (seat.status() === 'none' && seat.begin(1), this.show(place)) }
+    if (latest) return { begin: () => (latest.status() === 'none' && latest.begin(1), this.show(place)) }
     const { review } = unfinishedOf(app).getState()
     const item = place === 'review' && typeof review === 'object' && review?.today[0]
     if (item) return { answer: async () => (await app.dailyReview!()).record(item, 'again') }
