@@ -1,11 +1,8 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import css from '../../course/certify/certificate.css?inline'
 import { formatColourVariables } from '../../course/certify/html-page.ts'
-import {
-  COLOURS,
-  buildSelfStudySheet,
-  type CertificateFields,
-} from '../../course/certify/self-study/certificate-sheet.ts'
+import { COLOURS, buildSelfStudySheet } from '../../course/certify/self-study/certificate-sheet.ts'
+import type { CertificateFields } from '../../course/certify/self-study/certificate-sheet.ts'
 import { fitText, listSmallPrint, sheetHtml } from '../../course/certify/sheet.ts'
 import styles from './CertificateSheet.module.css'
 

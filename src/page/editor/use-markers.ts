@@ -1,13 +1,6 @@
 import { useMemo } from 'react'
-import {
-  buildProblemMarkers,
-  useDisplayedLog,
-  useLessonStores,
-  useRun,
-  useWorkspace,
-  withPods,
-  type Marker,
-} from '../lab/index.ts'
+import { buildProblemMarkers, useDisplayedLog, useLessonStores, useRun, useWorkspace, withPods } from '../lab/index.ts'
+import type { Marker } from '../lab/index.ts'
 import { followMarkers } from '../lab/stores/follow-line.ts'
 import { exceptions, fold } from '../../views/reducers/index.ts'
 import { exceptionMarkers } from './exception-markers.ts'

@@ -1,13 +1,6 @@
 import { useMemo } from 'react'
-import {
-  createProblemReader,
-  serviceFailures,
-  useDisplayedLog,
-  useRun,
-  useWorkspace,
-  withPods,
-  type ServiceFailure,
-} from '../lab/index.ts'
+import { createProblemReader, serviceFailures, useDisplayedLog, useRun, useWorkspace, withPods } from '../lab/index.ts'
+import type { ServiceFailure } from '../lab/index.ts'
 import { useKeyedMemo } from '../shared/use-keyed-memo.ts'
 
 /** Problems that stopped a service. They are dropped when it starts again. */

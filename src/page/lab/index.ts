@@ -11,13 +11,8 @@ export type { AbandonedRun } from './stores/run/abandoned-run.ts'
 export type { Enlargeable, LogSource, Sheet, UiState } from './stores/ui.ts'
 export { resolveRuntimeChoice, type RuntimeChoice } from './stores/runtime-choice.ts'
 export { getLayoutLab, isLive, isSkipping, isStarting, type RunState, type Speed } from './stores/run/state.ts'
-export {
-  fetchBuffered,
-  getHeaderValue,
-  sendLabRequest as sendIntoLab,
-  type LabRequest,
-  type BufferedResponse,
-} from './stores/browse/http.ts'
+export { fetchBuffered, getHeaderValue, sendLabRequest as sendIntoLab } from './stores/browse/http.ts'
+export type { LabRequest, BufferedResponse } from './stores/browse/http.ts'
 export { openWebSocket, type LabWebSocket } from './stores/browse/websocket.ts'
 export type { Dial } from './stores/browse/sockets.ts'
 export { CookieJar } from './stores/browse/cookies.ts'
@@ -29,12 +24,6 @@ export type { FolderConflict, LessonStores, OpenFolder, SharedRunView, SharedSta
 export { isOwnProject } from './stores/lesson-stores.ts'
 export type { ReplayStatus } from './stores/replay.ts'
 export { CHECKS_BROKEN, logKey } from './stores/checks.ts'
-export {
-  createProblemReader,
-  serviceFailures,
-  buildProblemMarkers,
-  resolveWorkspacePath,
-  type ServiceFailure,
-  type Marker,
-} from './stores/problems.ts'
+export { createProblemReader, serviceFailures, buildProblemMarkers, resolveWorkspacePath } from './stores/problems.ts'
+export type { ServiceFailure, Marker } from './stores/problems.ts'
 export { presentServices, withPods } from './stores/cluster/with-pods.ts'

@@ -1,12 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { prefixPaths } from '../../../authoring/editing/draft.ts'
-import {
-  applyFirstDraw,
-  isSameFocus,
-  placeInView,
-  buildRunFiles,
-  type Focus,
-} from '../../../authoring/editing/editor-files.ts'
+import { applyFirstDraw, isSameFocus, placeInView, buildRunFiles } from '../../../authoring/editing/editor-files.ts'
+import type { Focus } from '../../../authoring/editing/editor-files.ts'
 import { applyEdits, computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
 import { selectPytestFiles } from '../../../contract/folder.ts'
 import type { Lesson } from '../../../contract/lesson.ts'

@@ -3,12 +3,8 @@ import { WITHHELD } from '../../../contract/withheld.ts'
 import { listDraftChecks } from '../../../authoring/editing/editor-files.ts'
 import { extractActs, type Act } from '../../../authoring/recording/acts.ts'
 import { fitCheck, type FittedCheck } from '../../../authoring/recording/fit-check.ts'
-import {
-  formatExercise,
-  withExercise,
-  withLinks,
-  type LessonMarkdown,
-} from '../../../authoring/recording/insert-recording.ts'
+import { formatExercise, withExercise, withLinks } from '../../../authoring/recording/insert-recording.ts'
+import type { LessonMarkdown } from '../../../authoring/recording/insert-recording.ts'
 import { formatCheckMarkers } from '../../../authoring/recording/write-check.ts'
 import { getFileText, type Files } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/swarm.ts'

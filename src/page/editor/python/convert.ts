@@ -1,15 +1,6 @@
 import { monaco } from '../monaco.ts'
-import {
-  DEPRECATED,
-  ERROR,
-  UNNECESSARY,
-  WARNING,
-  type Diagnostic,
-  type Markup,
-  type Position,
-  type Range,
-  type TextEdit,
-} from './protocol.ts'
+import { DEPRECATED, ERROR, UNNECESSARY, WARNING } from './protocol.ts'
+import type { Diagnostic, Markup, Position, Range, TextEdit } from './protocol.ts'
 
 /** Converts between the Language Server Protocol, which counts from 0, and Monaco, which counts from 1. */
 export const toLspPosition = ({ lineNumber, column }: monaco.IPosition): Position => ({

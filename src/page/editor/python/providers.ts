@@ -5,15 +5,8 @@ import { toCompletionKind, toMonacoMarkdown, toLspPosition, toMonacoRange } from
 import { importEdit, formatImportStatement } from './import-edit.ts'
 import type { Importable } from './importable.ts'
 import { likelySortKey, extractIdentifiers } from './rank-completions.ts'
-import {
-  DEPRECATED_ITEM,
-  type CompletionItem,
-  type CompletionList,
-  type Diagnostic,
-  type Hover,
-  type Location,
-  type SignatureHelp,
-} from './protocol.ts'
+import { DEPRECATED_ITEM } from './protocol.ts'
+import type { CompletionItem, CompletionList, Diagnostic, Hover, Location, SignatureHelp } from './protocol.ts'
 
 interface Suggested extends monaco.languages.CompletionItem {
   /** Only Pyright's own suggestions have it. */

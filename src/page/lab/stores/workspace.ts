@@ -1,13 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { applyEdits, type FileContent, type FileEdits, type Lesson } from '../../shared/stores/contract.ts'
-import {
-  computeFileEdits,
-  isSameContent,
-  isWithin,
-  pathProblem,
-  placeProblem,
-  type ProjectFiles,
-} from '../../shared/stores/files.ts'
+import { computeFileEdits, isSameContent, isWithin, pathProblem, placeProblem } from '../../shared/stores/files.ts'
+import type { ProjectFiles } from '../../shared/stores/files.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
 
 /** Whether the learner's edits are saved. */

@@ -1,14 +1,8 @@
 import { Copy, X } from 'lucide-react'
 import { SECOND } from '../../../lib/time.ts'
 import { useLessonStores } from '../../lab/index.ts'
-import {
-  bytesText,
-  clockText,
-  countText,
-  durationText,
-  type Message,
-  type Step,
-} from '../../../views/reducers/index.ts'
+import { bytesText, clockText, countText, durationText } from '../../../views/reducers/index.ts'
+import type { Message, Step } from '../../../views/reducers/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { prettyPrintJson } from '../http/pretty-json.ts'
 import { formatMessageLocation, MESSAGE_STATE_LABELS } from './broker-terms.ts'

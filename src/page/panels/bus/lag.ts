@@ -1,11 +1,5 @@
-import {
-  isUnsettled,
-  computeLag,
-  type BrokerView,
-  type Lane,
-  type Message,
-  type ReaderView,
-} from '../../../views/reducers/index.ts'
+import { isUnsettled, computeLag } from '../../../views/reducers/index.ts'
+import type { BrokerView, Lane, Message, ReaderView } from '../../../views/reducers/index.ts'
 
 /** A reader of a queue or partition, and how many of its messages it has yet to settle. '': nobody reads it. */
 interface Lag {

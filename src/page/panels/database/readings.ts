@@ -1,12 +1,5 @@
-import {
-  isSameTable,
-  MAX_INSPECTED_ROWS,
-  type DatabaseContents,
-  type Inspection,
-  type Row,
-  type TableChoice,
-  type TableName,
-} from '../../../contract/table-inspection.ts'
+import { isSameTable, MAX_INSPECTED_ROWS } from '../../../contract/table-inspection.ts'
+import type { DatabaseContents, Inspection, Row, TableChoice, TableName } from '../../../contract/table-inspection.ts'
 
 /** A process whose tables the panel shows: a PostgreSQL server, or a service with SQLite files. */
 export interface Source {

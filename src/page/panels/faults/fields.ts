@@ -1,11 +1,6 @@
 import { isBrokerFault, isProcessFault } from '../../../contract/fault-targets.ts'
-import {
-  faultScopeSchema,
-  faultSpecSchema,
-  type FaultScope,
-  type FaultSpec,
-  type FaultType,
-} from '../../../contract/faults.ts'
+import { faultScopeSchema, faultSpecSchema } from '../../../contract/faults.ts'
+import type { FaultScope, FaultSpec, FaultType } from '../../../contract/faults.ts'
 import { FAULT_KINDS, type FaultKind, type NumberInput } from './kinds.ts'
 
 export { FAULT_KINDS, getShareLabel } from './kinds.ts'

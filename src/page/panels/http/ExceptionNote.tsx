@@ -1,11 +1,6 @@
 import type { EventOf, LabEvent } from '../../../contract/events.ts'
-import {
-  extractExceptionLine,
-  logs,
-  findResponseTraceback,
-  type Exchange,
-  type LogEntry,
-} from '../../../views/reducers/index.ts'
+import { extractExceptionLine, logs, findResponseTraceback } from '../../../views/reducers/index.ts'
+import type { Exchange, LogEntry } from '../../../views/reducers/index.ts'
 import { useLessonStores } from '../../lab/index.ts'
 import { Button } from '../../design/index.ts'
 import { wholeView } from '../../workbench/time/moment.ts'

@@ -1,14 +1,7 @@
 import { Crosshair } from 'lucide-react'
 import { useLessonStores, useRun } from '../../lab/index.ts'
-import {
-  bytesText,
-  clockText,
-  durationText,
-  faultName,
-  topology,
-  type Exchange,
-  type ExchangeLookup,
-} from '../../../views/reducers/index.ts'
+import { bytesText, clockText, durationText, faultName, topology } from '../../../views/reducers/index.ts'
+import type { Exchange, ExchangeLookup } from '../../../views/reducers/index.ts'
 import { Badge, classes, IconButton, Mark } from '../../design/index.ts'
 import { useMoment, useView } from '../../workbench/time/moment.ts'
 import { LongText } from '../parts/LongText.tsx'

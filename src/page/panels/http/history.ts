@@ -1,14 +1,8 @@
 import type { HttpRequest } from '../../../contract/commands.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import type { Ns } from '../../../lib/time.ts'
-import {
-  firstFrom,
-  reducer,
-  statusText,
-  type Exchange,
-  type ExchangeLookup,
-  type View,
-} from '../../../views/reducers/index.ts'
+import { firstFrom, reducer, statusText } from '../../../views/reducers/index.ts'
+import type { Exchange, ExchangeLookup, View } from '../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
 
 /** A request that the learner sent, as it appears in the log. */

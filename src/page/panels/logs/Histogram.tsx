@@ -1,16 +1,8 @@
 import { Table2, X } from 'lucide-react'
 import { useId, useRef, useState, type MouseEvent } from 'react'
 import type { Ns } from '../../../lib/time.ts'
-import {
-  clockText,
-  countText,
-  growingHistogram,
-  HISTOGRAM_LEVELS,
-  numberText,
-  type Histogram as Counted,
-  type Level,
-  type LogEntry,
-} from '../../../views/reducers/index.ts'
+import { clockText, countText, growingHistogram, HISTOGRAM_LEVELS, numberText } from '../../../views/reducers/index.ts'
+import type { Histogram as Counted, Level, LogEntry } from '../../../views/reducers/index.ts'
 import { IconButton } from '../../design/index.ts'
 import { LEVEL_WORDS } from './levels.tsx'
 import styles from './LogsPanel.module.css'

@@ -2,23 +2,11 @@ import { useContext, useEffect, useRef } from 'react'
 import type { LabEvent } from '../../../contract/events.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { IsShown, isSkipping, useLessonStores } from '../../lab/index.ts'
-import {
-  exchanges as exchangesReducer,
-  linkId,
-  type ExchangesView,
-  type TopologyView,
-} from '../../../views/reducers/index.ts'
+import { exchanges as exchangesReducer, linkId } from '../../../views/reducers/index.ts'
+import type { ExchangesView, TopologyView } from '../../../views/reducers/index.ts'
 import { useWholeView } from '../../workbench/time/moment.ts'
-import {
-  emptyPlayout,
-  scheduleDot,
-  dropArrivedDots,
-  steppingDots,
-  type Dot,
-  type LinkLeg,
-  type Playout,
-  type StillDot,
-} from './dot-timing.ts'
+import { emptyPlayout, scheduleDot, dropArrivedDots, steppingDots } from './dot-timing.ts'
+import type { Dot, LinkLeg, Playout, StillDot } from './dot-timing.ts'
 import { simplifyRoute, pointAt, type Route } from './curves.ts'
 import styles from './ServiceMap.module.css'
 

@@ -1,15 +1,6 @@
 import dagre from '@dagrejs/dagre'
-import {
-  labelSize,
-  measureLayers,
-  LOOP_LABEL,
-  measureNode,
-  type Box,
-  type Density,
-  type Edge,
-  type Graph,
-  type Labels,
-} from './boxes.ts'
+import { labelSize, measureLayers, LOOP_LABEL, measureNode } from './boxes.ts'
+import type { Box, Density, Edge, Graph, Labels } from './boxes.ts'
 import { selfLoopRoute, type Direction } from './curves.ts'
 import type { Size } from './geometry.ts'
 import { routeLinks, computeLinkPaths } from './link-paths.ts'

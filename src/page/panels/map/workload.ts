@@ -1,11 +1,7 @@
 import type { LabService } from '../../../contract/lab.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
-import {
-  computeTrafficWindow,
-  type ClusterView,
-  type PodView,
-  type TrafficWindow,
-} from '../../../views/reducers/index.ts'
+import { computeTrafficWindow } from '../../../views/reducers/index.ts'
+import type { ClusterView, PodView, TrafficWindow } from '../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
 
 /** A pod's traffic is that of a shorter time than a link's, so that one sees it move during a rollout. */

@@ -1,14 +1,7 @@
 import { useMemo } from 'react'
 import type { Ns } from '../../../lib/time.ts'
-import {
-  classifyDrift,
-  DRIFT,
-  DRIFT_VALUES,
-  driftAt,
-  listDriftFields,
-  type TimeRange,
-  type VersionView,
-} from '../../../views/reducers/index.ts'
+import { classifyDrift, DRIFT, DRIFT_VALUES, driftAt, listDriftFields } from '../../../views/reducers/index.ts'
+import type { TimeRange, VersionView } from '../../../views/reducers/index.ts'
 import { Badge } from '../../design/index.ts'
 import { RangeChart } from '../charts/RangeChart.tsx'
 import type { Moment } from '../../workbench/time/moment.ts'

@@ -2,14 +2,8 @@ import { BrainCircuit } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { ModelCard } from '../../../contract/model-card.ts'
 import { useRun } from '../../lab/index.ts'
-import {
-  countText,
-  modelRuns,
-  buildModelViews,
-  traces,
-  getTruthReducer,
-  type ModelView,
-} from '../../../views/reducers/index.ts'
+import { countText, modelRuns, buildModelViews, traces, getTruthReducer } from '../../../views/reducers/index.ts'
+import type { ModelView } from '../../../views/reducers/index.ts'
 import { Crosshairs } from '../charts/crosshair.tsx'
 import { useMoment, useWholeView, wholeView, type Moment } from '../../workbench/time/moment.ts'
 import { Chips, SelectField } from '../parts/fields.tsx'

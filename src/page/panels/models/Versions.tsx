@@ -1,14 +1,6 @@
 import { useMemo } from 'react'
-import {
-  countText,
-  computeVersionStats,
-  hasClasses,
-  msText,
-  shareText,
-  type ModelView,
-  type TimeRange,
-  type VersionView,
-} from '../../../views/reducers/index.ts'
+import { countText, computeVersionStats, hasClasses, msText, shareText } from '../../../views/reducers/index.ts'
+import type { ModelView, TimeRange, VersionView } from '../../../views/reducers/index.ts'
 import { Swatch } from '../charts/Legend.tsx'
 import type { Moment } from '../../workbench/time/moment.ts'
 import styles from './models.module.css'

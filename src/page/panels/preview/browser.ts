@@ -1,13 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { getErrorMessage } from '../../../lib/error-message.ts'
-import {
-  CookieJar,
-  fetchBuffered,
-  getHeaderValue,
-  type Dial,
-  type LabRequest,
-  type BufferedResponse,
-} from '../../lab/index.ts'
+import { CookieJar, fetchBuffered, getHeaderValue } from '../../lab/index.ts'
+import type { Dial, LabRequest, BufferedResponse } from '../../lab/index.ts'
 import { assemblePage, dataUrl } from './assemble.ts'
 import type { Address } from '../../lab/stores/addresses.ts'
 import { labUrl, explainMissingPort, suggestUrls } from './address.ts'

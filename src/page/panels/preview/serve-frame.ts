@@ -1,12 +1,6 @@
 import * as z from 'zod/mini'
-import {
-  openWebSocket,
-  sendIntoLab,
-  type CookieJar,
-  type Dial,
-  type LabRequest,
-  type LabWebSocket,
-} from '../../lab/index.ts'
+import { openWebSocket, sendIntoLab } from '../../lab/index.ts'
+import type { CookieJar, Dial, LabRequest, LabWebSocket } from '../../lab/index.ts'
 
 /** The requests that the frame may send. They come from the service's own page, so each message is validated. */
 const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array)

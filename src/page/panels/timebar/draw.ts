@@ -1,14 +1,6 @@
 import type { Ns } from '../../../lib/time.ts'
-import {
-  countMarksPerColumn,
-  firstFrom,
-  faultText,
-  type FaultsView,
-  type FaultView,
-  type MarkRow,
-  type TimelineView,
-  type TimeRange,
-} from '../../../views/reducers/index.ts'
+import { countMarksPerColumn, firstFrom, faultText } from '../../../views/reducers/index.ts'
+import type { FaultsView, FaultView, MarkRow, TimelineView, TimeRange } from '../../../views/reducers/index.ts'
 import { rowsFor, type Rows, type StripColours } from './draw-axis.ts'
 import { drawLoad } from './draw-lanes.ts'
 import { INSET, timeToX } from './scale.ts'

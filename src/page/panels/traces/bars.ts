@@ -1,15 +1,6 @@
 import type { Ns } from '../../../lib/time.ts'
-import {
-  isOver,
-  lockWait,
-  outcomeAt,
-  ownWork,
-  workedUntil,
-  type PathSegment,
-  type Span,
-  type Stretch,
-  type TimeRange,
-} from '../../../views/reducers/index.ts'
+import { isOver, lockWait, outcomeAt, ownWork, workedUntil } from '../../../views/reducers/index.ts'
+import type { PathSegment, Span, Stretch, TimeRange } from '../../../views/reducers/index.ts'
 import type { Row } from './rows.ts'
 import { drawSigns } from './row-markers.ts'
 

@@ -1,13 +1,6 @@
 import type { Ns } from '../../../lib/time.ts'
-import {
-  countText,
-  durationText,
-  isOver,
-  lockWait,
-  outcomeAt,
-  statusText,
-  type Span,
-} from '../../../views/reducers/index.ts'
+import { countText, durationText, isOver, lockWait, outcomeAt, statusText } from '../../../views/reducers/index.ts'
+import type { Span } from '../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
 import { classifyCallError } from '../../../contract/call-error-kinds.ts'
 

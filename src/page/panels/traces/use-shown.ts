@@ -2,14 +2,8 @@ import { useMemo } from 'react'
 import type { Ns } from '../../../lib/time.ts'
 import { isOver, readFilter, type Span, type TracesView } from '../../../views/reducers/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
-import {
-  LATEST,
-  flattenSpans,
-  selectVisibleLines,
-  type Lines,
-  type LineFilter,
-  type VisibleLines,
-} from './span-lines.ts'
+import { LATEST, flattenSpans, selectVisibleLines } from './span-lines.ts'
+import type { Lines, LineFilter, VisibleLines } from './span-lines.ts'
 import { useKeyedMemo } from '../../shared/use-keyed-memo.ts'
 
 interface Wanted {

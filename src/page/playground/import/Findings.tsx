@@ -1,10 +1,5 @@
-import {
-  findingTitle,
-  formatDifferenceAdvice,
-  formatFindingLocation,
-  type Finding,
-  type Platform,
-} from '../../../contract/doctor.ts'
+import { findingTitle, formatDifferenceAdvice, formatFindingLocation } from '../../../contract/doctor.ts'
+import type { Finding, Platform } from '../../../contract/doctor.ts'
 import { formatThousands } from '../../../contract/limits.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import { InlineCode } from '../../design/index.ts'

@@ -2,13 +2,8 @@ import { createStore } from 'zustand/vanilla'
 import { PACKAGE_LOCK } from '../../../contract/packages.ts'
 import { setUpForChecks, withSetUpCommands } from '../breaks/stores/set-up.ts'
 import { createChecks } from '../../lab/stores/checks.ts'
-import {
-  DEFAULT_EPOCH,
-  selectServiceFiles,
-  getFileText,
-  type Lesson,
-  type RunLink,
-} from '../../shared/stores/contract.ts'
+import { DEFAULT_EPOCH, selectServiceFiles, getFileText } from '../../shared/stores/contract.ts'
+import type { Lesson, RunLink } from '../../shared/stores/contract.ts'
 import { applyEdits, computeFileEdits, type ProjectFiles } from '../../shared/stores/files.ts'
 import { lessonOfLink } from '../folder/stores/lesson.ts'
 import { followRuns } from '../../lab/stores/follow-runs.ts'

@@ -2,14 +2,8 @@ import { createStore } from 'zustand/vanilla'
 import { contextFolder } from '../../../lab/reload/affected-services.ts'
 import { setUpForChecks } from '../breaks/stores/set-up.ts'
 import { showRecording } from '../breaks/stores/show-recording.ts'
-import {
-  selectPytestFiles,
-  findLabFile,
-  selectServiceFiles,
-  selectTextFiles,
-  type Lesson,
-  type RunLink,
-} from '../../shared/stores/contract.ts'
+import { selectPytestFiles, findLabFile, selectServiceFiles, selectTextFiles } from '../../shared/stores/contract.ts'
+import type { Lesson, RunLink } from '../../shared/stores/contract.ts'
 import { applyEdits } from '../../shared/stores/files.ts'
 import { toLinkBaseLesson, folderToLesson } from '../folder/stores/lesson.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'

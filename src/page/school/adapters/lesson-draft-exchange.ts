@@ -1,12 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { computeFileEdits, type Files } from '../../../contract/files.ts'
 import type { SaveResponse } from '../../../contract/school-learner.ts'
-import {
-  LESSON_DRAFT_LIMITS,
-  type LessonDraft,
-  type ListedDraft,
-  type StoredDraft,
-} from '../../../contract/school-lesson-drafts.ts'
+import { LESSON_DRAFT_LIMITS } from '../../../contract/school-lesson-drafts.ts'
+import type { LessonDraft, ListedDraft, StoredDraft } from '../../../contract/school-lesson-drafts.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { toDraftId } from '../../playground/stores/ids.ts'

@@ -1,10 +1,6 @@
 import { Link } from 'wouter'
-import {
-  toDefenceAddress,
-  type DefenceCandidate,
-  type DefenceRoll,
-  type Readiness,
-} from '../../../contract/school-defences.ts'
+import { toDefenceAddress } from '../../../contract/school-defences.ts'
+import type { DefenceCandidate, DefenceRoll, Readiness } from '../../../contract/school-defences.ts'
 import { MINUTE } from '../../../course/sitting/plan.ts'
 import { plural } from '../../../lib/plural.ts'
 import { Mark, type Meaning } from '../../design/index.ts'

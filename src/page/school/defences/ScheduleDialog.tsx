@@ -1,10 +1,5 @@
-import {
-  DEFAULT_TERMS,
-  isDefenceId,
-  MAX_TERMS,
-  toDefenceId,
-  type DefenceRoll,
-} from '../../../contract/school-defences.ts'
+import { DEFAULT_TERMS, isDefenceId, MAX_TERMS, toDefenceId } from '../../../contract/school-defences.ts'
+import type { DefenceRoll } from '../../../contract/school-defences.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
 import { Dialog } from '../../design/Dialog.tsx'
 import exams from '../exams/exams.module.css'

@@ -1,10 +1,6 @@
 import type { TimedCommand } from '../../../contract/commands.ts'
-import {
-  HEADROOM_MINUTES,
-  type DealtSitting,
-  type SittingUpdate,
-  type Receipt,
-} from '../../../contract/school-exams.ts'
+import { HEADROOM_MINUTES } from '../../../contract/school-exams.ts'
+import type { DealtSitting, SittingUpdate, Receipt } from '../../../contract/school-exams.ts'
 import { MINUTE, type Plan } from '../../../course/sitting/plan.ts'
 import { plural } from '../../../lib/plural.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'

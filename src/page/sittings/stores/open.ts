@@ -19,14 +19,8 @@ import { readClock } from './clock.ts'
 import type { Standing } from '../../course/stores/unfinished.ts'
 import { concludeSitting } from './conclude.ts'
 import { recordIncident, type Incident } from './incident-history.ts'
-import {
-  awaitsResult,
-  getSittingDraftId,
-  KeptSitting,
-  TODAY,
-  type FinishedSitting,
-  type SittingSnapshot,
-} from './saved-sitting.ts'
+import { awaitsResult, getSittingDraftId, KeptSitting, TODAY } from './saved-sitting.ts'
+import type { FinishedSitting, SittingSnapshot } from './saved-sitting.ts'
 import { Session } from './session.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 import type { AppStores } from '../../shared/stores/app-stores.ts'

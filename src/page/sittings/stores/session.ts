@@ -7,14 +7,8 @@ import { Observations } from '../../../course/sitting/observations.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
 import { computeSittingEnd } from '../../../course/sitting/ending.ts'
 import { changesCode, getDeployedEdits, explainForbiddenCommand, withScript } from '../../../course/sitting/rules.ts'
-import {
-  DEFAULT_EPOCH,
-  computeFileEdits,
-  isSameContent,
-  type FileEdits,
-  type LabEvent,
-  type Pace,
-} from '../../shared/stores/contract.ts'
+import { DEFAULT_EPOCH, computeFileEdits, isSameContent } from '../../shared/stores/contract.ts'
+import type { FileEdits, LabEvent, Pace } from '../../shared/stores/contract.ts'
 import { onChange } from '../../lab/stores/follow-runs.ts'
 import type { Replay } from '../../lab/stores/run/request.ts'
 import { isLive, type RunState } from '../../lab/stores/run/state.ts'

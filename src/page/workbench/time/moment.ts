@@ -2,14 +2,8 @@ import { useMemo } from 'react'
 import type { LabEvent } from '../../../contract/events.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { useLessonStores, useRun, useViewedLog, isLive, type LogSource } from '../../lab/index.ts'
-import {
-  countAt,
-  fold,
-  createFoldSnapshots,
-  type Fold,
-  type Reducer,
-  type View,
-} from '../../../views/reducers/index.ts'
+import { countAt, fold, createFoldSnapshots } from '../../../views/reducers/index.ts'
+import type { Fold, Reducer, View } from '../../../views/reducers/index.ts'
 import { useViewPosition } from './InTurn.tsx'
 
 /** The log and the moment that the panels show. */

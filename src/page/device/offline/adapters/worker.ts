@@ -7,14 +7,8 @@
  * the last version that was stored completely.
  */
 import type { ImageManifest } from '../../../../process/image.ts'
-import {
-  isOfVersion,
-  LAB_FOLDERS,
-  LAB_CACHE_NAME,
-  STORED_PAGE,
-  withVersion,
-  type StoredPage,
-} from '../stores/cache-format.ts'
+import { isOfVersion, LAB_FOLDERS, LAB_CACHE_NAME, STORED_PAGE, withVersion } from '../stores/cache-format.ts'
+import type { StoredPage } from '../stores/cache-format.ts'
 import { whyNotFile } from '../stores/file-response.ts'
 import { listManifestAddresses } from './addresses.ts'
 import { isIsolatedPage } from './isolated-address.ts'

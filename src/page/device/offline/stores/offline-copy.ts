@@ -1,13 +1,6 @@
 /** [K25] This site's files in the browser's cache. Nothing else records what is available, so nothing can disagree. */
-import {
-  isHashed,
-  isOfVersion,
-  LAB_FOLDERS,
-  LAB_CACHE_NAME,
-  STORED_PAGE,
-  withVersion,
-  type StoredPage,
-} from './cache-format.ts'
+import { isHashed, isOfVersion, LAB_FOLDERS, LAB_CACHE_NAME, STORED_PAGE, withVersion } from './cache-format.ts'
+import type { StoredPage } from './cache-format.ts'
 import { neededFiles, type NeededFile, type Site } from './needed-files.ts'
 import { resolveSiteUrl } from './site.ts'
 

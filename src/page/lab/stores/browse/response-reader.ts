@@ -1,12 +1,6 @@
 import { concat } from '../../../../lib/bytes.ts'
-import {
-  advance,
-  decodeText,
-  finish,
-  httpDecoder,
-  takeBody,
-  type HttpDecoder,
-} from '../../../../protocols/http/decoder.ts'
+import { advance, decodeText, finish, httpDecoder, takeBody } from '../../../../protocols/http/decoder.ts'
+import type { HttpDecoder } from '../../../../protocols/http/decoder.ts'
 
 export interface ResponseHead {
   status: number

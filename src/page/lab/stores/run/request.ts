@@ -1,12 +1,5 @@
-import {
-  DEFAULT_EPOCH,
-  DEFAULT_LIMITS,
-  type Lab,
-  type Lesson,
-  type Ns,
-  type RunRequest,
-  type TimedCommand,
-} from '../../../shared/stores/contract.ts'
+import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../../shared/stores/contract.ts'
+import type { Lab, Lesson, Ns, RunRequest, TimedCommand } from '../../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
 import type { RunState } from './state.ts'
 import type { LabPorts } from '../ports.ts'

@@ -1,11 +1,6 @@
 import { computeFileEdits, type Lesson } from '../../../shared/stores/contract.ts'
-import {
-  getInitialContent,
-  computeLoss,
-  createWorkspace,
-  type WorkspaceState,
-  type WorkspaceStore,
-} from '../workspace.ts'
+import { getInitialContent, computeLoss, createWorkspace } from '../workspace.ts'
+import type { WorkspaceState, WorkspaceStore } from '../workspace.ts'
 import { isConnectionLost } from '../../../shared/stores/storage/connection.ts'
 import { applyJournalSteps, diffDrafts, hasSameEdits } from './journal-steps.ts'
 import { keepDesign } from './keep-design.ts'

@@ -2,14 +2,8 @@ import { isAlerting } from '../../../../contract/prometheus-rules.ts'
 import type { AlertState } from '../../../../contract/alerts.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores, useRun } from '../../../lab/index.ts'
-import {
-  alerts,
-  alertStateAt,
-  clockText,
-  durationText,
-  type AlertView,
-  type TimeRange,
-} from '../../../../views/reducers/index.ts'
+import { alerts, alertStateAt, clockText, durationText } from '../../../../views/reducers/index.ts'
+import type { AlertView, TimeRange } from '../../../../views/reducers/index.ts'
 import { Mark, type Meaning } from '../../../design/index.ts'
 import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
 import { tickText } from '../../timebar/draw-axis.ts'

@@ -1,22 +1,8 @@
-import {
-  exchanges,
-  fold,
-  logs,
-  topology,
-  type ExchangesView,
-  type Fold,
-  type LogEntry,
-  type ProcessView,
-} from '../../../../views/reducers/index.ts'
+import { exchanges, fold, logs, topology } from '../../../../views/reducers/index.ts'
+import type { ExchangesView, Fold, LogEntry, ProcessView } from '../../../../views/reducers/index.ts'
 import { listLabAddresses, type Address } from '../../../lab/stores/addresses.ts'
-import {
-  listProcessNames,
-  type BuiltImage,
-  type LabEvent,
-  type LabService,
-  type WorldCommand,
-  type Files,
-} from '../../../shared/stores/contract.ts'
+import { listProcessNames } from '../../../shared/stores/contract.ts'
+import type { BuiltImage, LabEvent, LabService, WorldCommand, Files } from '../../../shared/stores/contract.ts'
 import { presentServices, withPods } from '../../../lab/stores/cluster/with-pods.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
 import type { RunStore } from '../../../lab/stores/run/state.ts'

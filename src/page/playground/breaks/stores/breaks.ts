@@ -14,14 +14,8 @@ import { mergeSentRequests, type SentRequest } from './sent-requests.ts'
 import { SWARM_FILE } from './set-up.ts'
 import { showRecording } from './show-recording.ts'
 import { newCheckPath, starterCheck } from './starter-check.ts'
-import {
-  isNoBug,
-  isEditedSince,
-  type BreaksState,
-  type BreaksStore,
-  type ProjectFailure,
-  type BreaksPorts,
-} from './state.ts'
+import { isNoBug, isEditedSince } from './state.ts'
+import type { BreaksState, BreaksStore, ProjectFailure, BreaksPorts } from './state.ts'
 
 /** One press searches for this many runs, or for a minute if that comes first. */
 const BUDGET = { runs: 50, ms: 60_000 }

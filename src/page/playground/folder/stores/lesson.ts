@@ -1,11 +1,5 @@
-import {
-  selectPytestFiles,
-  findLabFile,
-  selectTextFiles,
-  type Lesson,
-  type ProseSection,
-  type RunLink,
-} from '../../../shared/stores/contract.ts'
+import { selectPytestFiles, findLabFile, selectTextFiles } from '../../../shared/stores/contract.ts'
+import type { Lesson, ProseSection, RunLink } from '../../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../../shared/stores/files.ts'
 import { FOLDER_LINK_ID } from '../../../shared/stores/reserved-lesson-ids.ts'
 

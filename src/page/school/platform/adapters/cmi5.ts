@@ -1,14 +1,8 @@
 import type { Launch } from './cmi5-launch.ts'
 import { isSecureAddress } from '../../../../contract/lms-launcher.ts'
 import { isJudged, neededScore, readLaunchData, type LaunchData } from './launch-data.ts'
-import {
-  MAX_RESUME_DATA_LENGTH,
-  OPEN_AGAIN,
-  PlatformError,
-  type SessionStart,
-  type Session,
-  type Standing,
-} from './session.ts'
+import { MAX_RESUME_DATA_LENGTH, OPEN_AGAIN, PlatformError } from './session.ts'
+import type { SessionStart, Session, Standing } from './session.ts'
 import { buildXapiStatement, VERBS, type Verb } from './statement.ts'
 import type { Visit, VisitStorage } from './visit.ts'
 import { fetchToken, createXapiClient, type XapiClient } from './xapi.ts'

@@ -1,12 +1,5 @@
-import {
-  applyEdits,
-  computeFileEdits,
-  isSameContent,
-  getFileText,
-  type FileContent,
-  type FileEdits,
-  type Files,
-} from '../../../../contract/files.ts'
+import { applyEdits, computeFileEdits, isSameContent, getFileText } from '../../../../contract/files.ts'
+import type { FileContent, FileEdits, Files } from '../../../../contract/files.ts'
 import { mergeText } from '../../../shared/stores/merge-text.ts'
 
 const COPY = '.other-browser'

@@ -3,13 +3,8 @@ import { diffArrays } from 'diff'
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
 import { fromBase64, toBase64 } from '../../../../lib/base64.ts'
-import {
-  fileEditsSchema,
-  fileOrNoneSchema,
-  getFileText,
-  type FileEdits,
-  type Files,
-} from '../../../../contract/files.ts'
+import { fileEditsSchema, fileOrNoneSchema, getFileText } from '../../../../contract/files.ts'
+import type { FileEdits, Files } from '../../../../contract/files.ts'
 import { stripConflictSuffix } from './merge-work.ts'
 import { shortHash } from './short-hash.ts'
 

@@ -1,10 +1,6 @@
 import { useState } from 'react'
-import {
-  followsByDefault,
-  MAX_GROUP_SIZE,
-  type ClassGroups,
-  type GroupLesson,
-} from '../../../../contract/school-scheme.ts'
+import { followsByDefault, MAX_GROUP_SIZE } from '../../../../contract/school-scheme.ts'
+import type { ClassGroups, GroupLesson } from '../../../../contract/school-scheme.ts'
 import type { Member } from '../../../../contract/school-teach.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { Button, classes } from '../../../design/index.ts'

@@ -1,11 +1,6 @@
 import { useState } from 'react'
-import {
-  GRADES_PAGE_SIZE,
-  type FormerLearner,
-  type Member,
-  type Roster,
-  type RosterEntry,
-} from '../../../../contract/school-teach.ts'
+import { GRADES_PAGE_SIZE } from '../../../../contract/school-teach.ts'
+import type { FormerLearner, Member, Roster, RosterEntry } from '../../../../contract/school-teach.ts'
 import { Field } from '../../parts.tsx'
 import { Card, Pager, Select } from '../../staff/controls.tsx'
 import common from '../../staff/teach.module.css'

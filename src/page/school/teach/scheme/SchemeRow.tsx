@@ -1,11 +1,5 @@
-import {
-  COUNTS,
-  MAX_WEIGHT,
-  RELEASES,
-  type Counts,
-  type LessonScheme,
-  type Release,
-} from '../../../../contract/scheme.ts'
+import { COUNTS, MAX_WEIGHT, RELEASES } from '../../../../contract/scheme.ts'
+import type { Counts, LessonScheme, Release } from '../../../../contract/scheme.ts'
 import { isDefenceId } from '../../../../contract/school-defences.ts'
 import type { ClassScheme } from '../../../../contract/school-scheme.ts'
 import { plural } from '../../../../lib/plural.ts'

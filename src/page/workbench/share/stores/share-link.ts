@@ -1,12 +1,7 @@
 import { listSetUpCommands } from '../../../../contract/set-up-commands.ts'
 import { countAt } from '../../../../views/reducers/binary-search.ts'
-import {
-  DEFAULT_EPOCH,
-  type LabEvent,
-  type Lesson,
-  type LinkMoment,
-  type RunLink,
-} from '../../../shared/stores/contract.ts'
+import { DEFAULT_EPOCH } from '../../../shared/stores/contract.ts'
+import type { LabEvent, Lesson, LinkMoment, RunLink } from '../../../shared/stores/contract.ts'
 import { computeFileEdits } from '../../../shared/stores/files.ts'
 import { extractCommands } from '../../../lab/stores/run/past-run.ts'
 import type { RunLinks, LabPorts } from '../../../lab/stores/ports.ts'
