@@ -82,7 +82,7 @@ export interface WorkspaceState {
 
 export type WorkspaceStore = StoreApi<WorkspaceState>
 
-/** The files of one lesson in memory. persist/autosave.ts stores them, and sets `save` and `hold`. */
+/** The files of one lesson in memory. saving/autosave.ts stores them, and sets `save` and `hold`. */
 export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceStore {
   const start: ProjectFiles = lesson.start
   return createStore<WorkspaceState>()((set, get) => {

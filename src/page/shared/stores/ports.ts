@@ -48,7 +48,7 @@ export interface LessonProgress {
   scoring?: 'guards' | 'estimate'
   /** Ids of the completed exercises in the lesson's text. */
   steps?: string[]
-  /** The attempts of the daily review, sorted: see review/history.ts. */
+  /** The attempts of the daily review, sorted: see course/stores/history.ts. */
   reviewed?: string[]
   /** [A20] The defences that the learner has finished in the page, which nobody supervises. Earliest first. */
   defences?: DefenceResult[]
