@@ -3,7 +3,7 @@ import { answerSchema, type Answer } from '../../contract/defence.ts'
 import { MAX_TERMS } from '../../contract/school-defences.ts'
 import type { Code } from '../../contract/school-teach.ts'
 import { action } from '../actions/action.ts'
-import { reopeningAction } from '../attempts/reopening-action.ts'
+import { reopeningSteps } from '../attempts/reopening-steps.ts'
 import { settleAttempts, withAttempt } from '../attempts/timed-attempt.ts'
 import type { Db } from '../database/tables.ts'
 import { timeField, timeZoneField } from '../http/fields.ts'
@@ -136,5 +136,5 @@ export const DEFENCE_ROUTES = [
     worksWhenArchived: true,
     handle: (call) => onSitting(call, (db, sitting) => requestReplay(call, db, sitting)),
   }),
-  reopeningAction(DEFENCES, `${SITTING}/reopenings`, reopenDefence),
+  action({ method: 'POST', path: `${SITTING}/reopenings`, ...reopeningSteps(DEFENCES, reopenDefence) }),
 ]

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini'
 import { deviceSchema, sittingUpdateSchema, type DealtSitting, type Receipt } from '../../contract/school-exams.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
-import { reopeningAction } from '../attempts/reopening-action.ts'
+import { action } from '../actions/action.ts'
+import { reopeningSteps } from '../attempts/reopening-steps.ts'
 import { settleAttempts, withAttempt } from '../attempts/timed-attempt.ts'
 import type { Db } from '../database/tables.ts'
 import { requireUuid, HttpError, route, type Call } from '../http/route.ts'
@@ -59,7 +60,11 @@ export const EXAM_ROUTES = [
     handle: ({ school, inClass, params }) =>
       loadSittingDetail(school, inClass.id, requireUuid(params['sitting'], 'sitting')),
   }),
-  reopeningAction(EXAMS, '/api/classes/:class/sittings/:sitting/reopenings', reopen),
+  action({
+    method: 'POST',
+    path: '/api/classes/:class/sittings/:sitting/reopenings',
+    ...reopeningSteps(EXAMS, reopen),
+  }),
   route({
     method: 'POST',
     path: '/api/classes/:class/sittings/:sitting/continuation',
