@@ -72,3 +72,16 @@ test('[U106] an editor that has loaded needs no further file to compare two vers
   await expect(page.getByRole('dialog').locator('.line-insert').first()).toBeVisible()
   expect(errors).toEqual([])
 })
+
+for (const [part, scripts] of Object.entries({ first: /\/assets\/.*\.js$/, main: /\/assets\/main-.*\.js$/ }))
+  test(`[U102] if its ${part} script does not arrive, the page says so, and starts once it is online`, async ({
+    page,
+  }) => {
+    await page.route(scripts, (route) => route.abort())
+    await page.goto('./')
+    await expect(page.getByRole('alert')).toHaveText(/^The page did not load/)
+    await page.unroute(scripts)
+    await page.context().setOffline(true)
+    await page.context().setOffline(false)
+    await expect(page.getByRole('navigation', { name: 'Course' })).toBeVisible()
+  })

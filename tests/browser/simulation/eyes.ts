@@ -4,7 +4,8 @@ import type { Button, Person, Place, Screen } from '../../page/simulation/browse
 
 /** Reads a page from within, which takes one message instead of dozens. */
 interface Eyes {
-  read(): Screen
+  /** Returns null until the page has started. */
+  read(): Screen | null
   /** Returns the control if a person can press it now. */
   find(button: Button): HTMLElement | undefined
   findLink(address: string): HTMLElement | undefined
@@ -41,6 +42,9 @@ export function installEyes(addresses: Record<Place, string>): void {
   /** The address at which a place was last seen. */
   let seenAt = ''
   let wasUsed = false
+  /** A script has not arrived, because the network was down or the site was updated. */
+  let lacksCode = false
+  addEventListener('vite:preloadError', () => (lacksCode = true))
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => (wasUsed = true), true)
 
   const all = (selector: string, within: ParentNode = document): HTMLElement[] =>
@@ -107,7 +111,8 @@ export function installEyes(addresses: Record<Place, string>): void {
     return words === 'time left' ? 'running' : /without you|your result/.test(words) ? 'over' : null
   }
 
-  function readUnfinished(): Place[] {
+  function readUnfinished(): Place[] | null {
+    if (lacksCode && textOf('main').includes('could not be shown. Reload')) return null
     const links = document.querySelectorAll<HTMLAnchorElement>(
       ['unfinished', 'resume', 'reviews'].map((id) => `[aria-labelledby=${id}] a`).join(),
     )
@@ -153,7 +158,7 @@ export function installEyes(addresses: Record<Place, string>): void {
   }
 
   function findBusy(): string {
-    if (app() === undefined) return 'starting'
+    if (app() === undefined) return textOf('#root').includes('did not load') ? '' : 'starting'
     if (document.querySelector('h1') === null) return 'loading the page'
     const [mark] = all('[aria-busy=true], [role=status][aria-label^=Loading]')
     if (mark) return `loading: ${nameOf(mark)}`
@@ -164,7 +169,8 @@ export function installEyes(addresses: Record<Place, string>): void {
     return /Saving…|Looking for [^…]*…/.exec(said)?.[0] ?? ''
   }
 
-  function read(): Screen {
+  function read(): Screen | null {
+    if (app() === undefined) return null
     const place = readPlace()
     if (place !== null) seenAt = location.href
     const confirm = find('confirm')

@@ -159,7 +159,7 @@ export class ChromiumTab implements Tab {
       this.page.evaluate(async () => {
         // A person sees only what has been drawn.
         await new Promise(requestAnimationFrame)
-        return 'eyes' in window && eyes.findBusy() !== 'starting' ? eyes.read() : null
+        return 'eyes' in window ? eyes.read() : null
       }),
     )
     this.#person = screen?.person ?? this.#person
