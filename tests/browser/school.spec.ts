@@ -1,4 +1,5 @@
 import { CLIENT, startProvider } from '../school/oidc-provider.ts'
+import { shortHash } from '../../src/page/school/platform/adapters/short-hash.ts'
 import { violations } from './axe.ts'
 import { code as editor, LAPTOP, openLesson, PHONE, replaceFile } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
@@ -102,13 +103,16 @@ test('[SC70] [SC73] [SC74] [SC182] [SC183] on a shared computer, a learner joins
   await button(page, 'I have saved them').click()
   await expect(page.getByText('ends after four idle hours')).toBeVisible()
   const traces = () =>
-    page.evaluate(async () =>
-      [
-        ...(await indexedDB.databases()).map(({ name }) => name!),
-        ...Object.keys({ ...localStorage, ...sessionStorage }),
-      ]
-        // An account's storage has its id in its name.
-        .filter((name) => /school [\da-f-]{36}|school-session|shared-sign-in/.test(name)),
+    page.evaluate(
+      async (noSession) =>
+        [
+          ...(await indexedDB.databases()).map(({ name }) => name!),
+          ...Object.keys({ ...localStorage, ...sessionStorage }),
+        ]
+          // An account's storage has its id in its name.
+          .filter((name) => /school [\da-f-]{36}|school-session|shared-sign-in/.test(name))
+          .filter((name) => localStorage.getItem(name) !== noSession),
+      shortHash(''),
     )
   await page.context().route('**/api/drafts/**', (route) => route.abort())
   const [closing, staying] = [await page.context().newPage(), await page.context().newPage()]

@@ -21,11 +21,17 @@ it(
   },
 )
 
-it('[U92] an erasing sign-out reaches a second tab although the storage is full', async () => {
+const fill: Step = { do: 'suffer', trouble: 'fill the storage' }
+const openTab: Step = { do: 'open a tab' }
+const signIn = (isShared: boolean): Step => ({ do: 'sign in', learner: 'Learner Two', isShared })
+
+it.each([
+  ['after the sign-in', [signIn(false), openTab, fill]],
+  ['before the sign-in', [fill, signIn(false), openTab, signIn(false)]],
+  ['before the sign-in to a shared computer', [fill, signIn(true), openTab]],
+])('[U92] an erasing sign-out reaches a second tab although the storage has filled %s', async (_when, first) => {
   const steps: Step[] = [
-    { do: 'sign in', learner: 'Learner Two', isShared: false },
-    { do: 'open a tab' },
-    { do: 'suffer', trouble: 'fill the storage' },
+    ...first,
     { do: 'visit', place: 'account' },
     { do: 'press', button: 'sign out and erase', clicks: 1 },
   ]

@@ -9,7 +9,14 @@ import { endEarlyText, isEarlyTextShown } from '../../lesson/early/early-text.ts
 import { closeUnasked } from '../../device/adapters/ask-before-closing.ts'
 import { hasErasedHere, sealOnErasure } from './erase-storage.ts'
 import { shareSession } from './share-session.ts'
-import { clearTab, hasSharedSession, readSession, writeSession } from './stored-session.ts'
+import {
+  clearTab,
+  hasSharedSession,
+  hasUnmarkedSession,
+  readSession,
+  reserveSharedKey,
+  writeSession,
+} from './stored-session.ts'
 
 const CLASS_KEY = 'faultline:school-class'
 
@@ -43,7 +50,7 @@ function followSignOut(school: SchoolClient, wasErased: () => boolean): void {
   const check = (): void => {
     if (hasErasedHere()) return
     const isOver = school.isShared ? !readSession()?.isShared : wasErased() && own !== null && readSession() === null
-    if (isOver) {
+    if (isOver || (wasErased() && hasUnmarkedSession())) {
       clearTab()
       closeUnasked()
       restartAt('/school')
@@ -56,6 +63,7 @@ function followSignOut(school: SchoolClient, wasErased: () => boolean): void {
 /** Connects to the school that serves this page. It waits only briefly for the network, so the page opens offline. */
 export async function openSchool(): Promise<SchoolClient> {
   const wasErased = sealOnErasure()
+  reserveSharedKey()
   await shareSession(new BroadcastChannel('faultline:shared-sign-in'), pageTimers, () => location.reload())
   const school = createSchoolClient({
     fetch: (path, init) => fetch(path, init),
