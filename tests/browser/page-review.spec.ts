@@ -137,6 +137,18 @@ test('[RV5] a question comes back the next day if its first answer was wrong', a
   await look(page, 'question')
 })
 
+test('[RV5] a wrong answer without a network is noted when the network returns', async ({ page, context }) => {
+  await holdSandbox(page)
+  await page.goto('./#/lesson/01-rest-apis/03-idempotent-methods')
+  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible()
+  await context.setOffline(true)
+  await page.locator('.callout-question .choice:not([data-right]) > summary').first().press('Enter')
+  await expect(page.getByText('This could not be loaded.')).toBeVisible()
+  await context.setOffline(false)
+  await page.goto('./#/review')
+  await expect(page.getByText('The next review is due on')).toBeVisible()
+})
+
 test('[RV15] a review that stays open gets the new day’s items at midnight', async ({ page }) => {
   const evening = new Date(2027, 0, 4, 23, 58).getTime()
   await page.clock.install({ time: evening })

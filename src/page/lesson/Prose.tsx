@@ -39,11 +39,12 @@ export function Prose() {
     if (copy !== null) return void copyCode(copy)
     // Only the first answer to a question counts. The click has not opened it yet.
     const wrong = event.target.closest('.callout:not(:has(> .choice[open])) > .choice:not([data-right]) > summary')
-    if (wrong !== null)
+    const noteMiss = (): void =>
       void import('./missed-questions.ts').then(
-        ({ recordMissedQuestion }) => recordMissedQuestion(app, lesson.id, wrong),
-        reportNotLoaded,
+        ({ recordMissedQuestion }) => recordMissedQuestion(app, lesson.id, wrong!),
+        () => (reportNotLoaded(), addEventListener('online', noteMiss, { once: true })),
       )
+    if (wrong !== null) noteMiss()
     const link = event.target.closest('a')
     const { predict, choice } = link?.dataset ?? {}
     if (link?.matches('[data-request], [data-fault], [data-panel], [data-kubectl]')) followStep(link, app, stores)
