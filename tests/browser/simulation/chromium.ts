@@ -19,7 +19,8 @@ export async function launch(chromium: Chromium, site: Site, seed: number): Prom
   const context = await chromium.newContext({
     viewport: LAPTOP,
     reducedMotion: 'reduce',
-    // With the service worker, some tabs never finished loading. The cause is not known.
+    // A tab that opens in the instant in which Chromium replaces the service worker never loads. Installing each
+    // version also takes as long as a dozen steps.
     serviceWorkers: 'block',
   })
   const blank = await context.newPage()

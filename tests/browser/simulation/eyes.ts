@@ -41,6 +41,7 @@ export function installEyes(addresses: Record<Place, string>): void {
   const QUESTIONS = { 'Show the solution': 'solution', 'Hand in': 'hand in', 'Erase it anyway': 'erase' } as const
   /** The address at which a place was last seen. */
   let seenAt = ''
+  addEventListener('hashchange', () => (seenAt = ''))
   let wasUsed = false
   /** A script has not arrived, because the network was down or the site was updated. */
   let lacksCode = false
@@ -172,7 +173,8 @@ export function installEyes(addresses: Record<Place, string>): void {
   function read(): Screen | null {
     if (app() === undefined) return null
     const place = readPlace()
-    if (place !== null) seenAt = location.href
+    // While the next page loads, React hides the last one.
+    if (place !== null && all('h1').length > 0) seenAt = location.href
     const confirm = find('confirm')
     return {
       place,

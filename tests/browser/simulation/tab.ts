@@ -120,11 +120,14 @@ export class ChromiumTab implements Tab {
   async share(): Promise<string> {
     const { page } = this
     await this.#button('Share').click()
+    // Without a network, the dialog may not load.
+    const dialog = page.locator('[data-modal]:focus-within')
+    await dialog.or(page.getByText('The dialog did not load')).first().waitFor()
     await this.rest()
     const field = page.getByRole('textbox', { name: 'Link', exact: true })
-    // Without a network, the dialog may not load.
     const link = (await field.isVisible()) ? await field.inputValue() : ''
     await page.keyboard.press('Escape')
+    await page.locator('[data-modal]').waitFor({ state: 'hidden' })
     return link && JSON.stringify(readLink(link.split(`#${LINK_PATH}`)[1]!))
   }
 
@@ -159,7 +162,10 @@ export class ChromiumTab implements Tab {
       this.page.evaluate(async () => {
         // A person sees only what has been drawn.
         await new Promise(requestAnimationFrame)
-        return 'eyes' in window ? eyes.read() : null
+        if (!('eyes' in window)) return null
+        // The page takes two frames to replace a focus that it has lost.
+        for (let left = 3; left > 0 && eyes.read()?.hasFocus === false; left--) await new Promise(requestAnimationFrame)
+        return eyes.read()
       }),
     )
     this.#person = screen?.person ?? this.#person
