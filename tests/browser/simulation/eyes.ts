@@ -113,7 +113,8 @@ export function installEyes(addresses: Record<Place, string>): void {
   }
 
   function readUnfinished(): Place[] | null {
-    if (lacksCode && textOf('main').includes('could not be shown. Reload')) return null
+    // A page whose code is gone cannot make the list, and has to ask for a reload instead.
+    if (lacksCode && /reload the page/i.test(textOf('#root'))) return null
     const links = document.querySelectorAll<HTMLAnchorElement>(
       ['unfinished', 'resume', 'reviews'].map((id) => `[aria-labelledby=${id}] a`).join(),
     )
