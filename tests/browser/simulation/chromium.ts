@@ -68,7 +68,8 @@ class Profile implements Browser {
   async openTab(): Promise<Tab> {
     const page = await this.#context.newPage()
     const bringToFront = (tab: ChromiumTab) => this.#bringToFront(tab)
-    const tab = new ChromiumTab(page, { site: this.#site, url: this.#front.url, bringToFront })
+    const onProgress = () => void this.#watchdog.refresh()
+    const tab = new ChromiumTab(page, { site: this.#site, url: this.#front.url, bringToFront, onProgress })
     this.#tabs.add(tab)
     page.on('close', () => this.#tabs.delete(tab))
     await tab.enterAddress('/')

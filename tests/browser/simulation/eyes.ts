@@ -165,7 +165,7 @@ export function installEyes(addresses: Record<Place, string>): void {
     const [mark] = all('[aria-busy=true], [role=status][aria-label^=Loading]')
     if (mark) return `loading: ${nameOf(mark)}`
     if (all('[data-testid=editor]:not(:has(.view-line))').length > 0) return 'loading the editor'
-    if (hooks.hasSandbox && isLabStarting()) return 'starting the lab'
+    if (hooks.hasSandbox && isLabStarting()) return `starting the lab: ${textOf('[role=timer] + small')}`
     if (controls(/^Checking…$/, 'button').length > 0) return 'checking'
     const said = textOf('[data-under-code], [data-testid=check-help], [aria-labelledby=reviews]')
     return /Saving…|Looking for [^…]*…/.exec(said)?.[0] ?? ''

@@ -14,20 +14,23 @@ export async function despiteRestart<T>(page: Page, read: () => Promise<T>): Pro
   }
 }
 
-async function waitWhileBusy(page: Page): Promise<void> {
+/** Returns whether a sitting's replay has advanced, which takes minutes for an exam that ran overnight. */
+async function waitWhileBusy(page: Page): Promise<boolean> {
   const words = await page.evaluate(() => ('eyes' in window ? eyes.findBusy() : ''))
-  if (words === '') return
+  if (words === '') return false
   const options = { polling: 50, timeout: /lab|checking|Looking for the/.test(words) ? PATIENCE_MS : PATIENCE_MS / 6 }
   await page
     .waitForFunction((old) => !('eyes' in window) || eyes.findBusy() !== old, words, options)
     .catch((cause: unknown) => Promise.reject(new Error(`The page hangs: ${words}`, { cause })))
+  return words.endsWith('%')
 }
 
 /** Returns a function that waits until the page has nothing left to do, or shows the browser's own error. */
-export function watchWork(page: Page): () => Promise<void> {
+export function watchWork(page: Page, onProgress: () => void): () => Promise<void> {
   /** The page itself cannot see its imports. */
   const loading = new Map<Request, PromiseWithResolvers<void>>()
   let requests = 0
+  let signal: AbortSignal
   const end = (request: Request): void => {
     loading.get(request)?.resolve()
     loading.delete(request)
@@ -53,12 +56,15 @@ export function watchWork(page: Page): () => Promise<void> {
       return !(await hooks.finishWork()) && first === look() && eyes.findBusy() === ''
     })
     if (isCalm) return before === requests
-    await waitWhileBusy(page)
+    if (await waitWhileBusy(page)) {
+      signal = AbortSignal.timeout(PATIENCE_MS)
+      onProgress()
+    }
     return false
   }
 
   return async () => {
-    const signal = AbortSignal.timeout(PATIENCE_MS)
+    signal = AbortSignal.timeout(PATIENCE_MS)
     while (!(await despiteRestart(page, isAtRest))) signal.throwIfAborted()
   }
 }

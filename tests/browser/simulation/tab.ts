@@ -28,6 +28,8 @@ export interface Surroundings {
   site: Site
   url: string
   bringToFront(tab: ChromiumTab): Promise<void>
+  /** A long wait is no hang. */
+  onProgress(this: void): void
 }
 
 /** Lets a navigation fail, as it does without a network. */
@@ -44,7 +46,7 @@ export class ChromiumTab implements Tab {
 
   constructor(page: Page, around: Surroundings) {
     this.page = page
-    this.rest = watchWork(page)
+    this.rest = watchWork(page, around.onProgress)
     this.#around = around
   }
 
