@@ -6,7 +6,7 @@ const first = import.meta.glob<string>(
   ],
   { query: '?raw', import: 'default' },
 )
-const FIRST = '../../../../../sandbox-templates/fastapi-service'
+const FIRST = '../../../../../sandbox-templates/fastapi-service/'
 
 export async function loadDefaultTemplate(): Promise<Record<string, string>> {
   const entries = await Promise.all(
