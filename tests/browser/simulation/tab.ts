@@ -75,7 +75,8 @@ export class ChromiumTab implements Tab {
 
   async close(isCrash: boolean): Promise<void> {
     const { page } = this
-    if (isCrash) await Promise.race([page.waitForEvent('crash'), crash(page)])
+    // All of Chromium's own error pages share one process.
+    if (isCrash && page.url().startsWith('http')) await Promise.race([page.waitForEvent('crash'), crash(page)])
     const closed = page.waitForEvent('close')
     await Promise.race([closed, page.close({ runBeforeUnload: !isCrash }).then(() => closed)])
   }
