@@ -1,6 +1,7 @@
 import type { Reach } from '../../../contract/workload.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { Mark, type Meaning } from '../../design/index.ts'
+import { hasSucceeded } from './verdict.ts'
 import styles from './Breaks.module.css'
 
 const RESULTS: Record<Reach['result'], { meaning: Meaning; before: string }> = {
@@ -14,7 +15,7 @@ const ORDER = Object.keys(RESULTS)
 /** [E21] What each endpoint gets without faults. It is open if any fails, because the search then tells less. */
 export function Endpoints({ reach }: { reach: readonly Reach[] }) {
   if (reach.length === 0) return null
-  const good = reach.filter(({ result }) => result === 'reached' || result === 'once')
+  const good = reach.filter(hasSucceeded)
   return (
     <details className={styles.tried} open={reach.some(({ result }) => result === 'failed')}>
       <summary>

@@ -1,3 +1,4 @@
+import type { Reach } from '../../../contract/workload.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { isNoBug, type BreaksState } from './stores/state.ts'
 import type { Meaning } from '../../design/index.ts'
@@ -6,9 +7,18 @@ type Search = Pick<BreaksState, 'status' | 'found' | 'runs' | 'plan'>
 
 const countBugs = ({ found }: Search): number => found.filter(({ finding }) => !isNoBug(finding)).length
 
+export const hasSucceeded = ({ result }: Reach): boolean => result === 'reached' || result === 'once'
+
+/** [E21] If no request succeeds, the search has nothing to aim its faults at. */
+function failsWithoutFaults({ found, plan }: Search): boolean {
+  const reach = plan?.reach ?? []
+  const isDead = reach.some(({ result }) => result === 'failed') && !reach.some(hasSucceeded)
+  return isDead || found[0]?.finding.drawn.length === 0
+}
+
 export function meaningOf(search: Search): Meaning {
   const { found, runs, plan } = search
-  if (countBugs(search) > 0) return 'failed'
+  if (countBugs(search) > 0 || failsWithoutFaults(search)) return 'failed'
   return found.length > 0 || runs === 0 || plan?.failedChecks.length ? 'degraded' : 'healthy'
 }
 
@@ -18,7 +28,7 @@ export function verdictOf(search: Search): string {
   const bugs = countBugs(search)
   const advice = `${countText(found.length - bugs, 'response')} could be better`
   if (status === 'idle') return ''
-  if (found[0]?.finding.drawn.length === 0) return 'Your project fails without any fault.'
+  if (failsWithoutFaults(search)) return 'Your project fails without any fault.'
   if (bugs > 0) return `Found ${countText(bugs, 'way')} to break it${bugs < found.length ? `, and ${advice}` : ''}.`
   if (found.length > 0) return `${status === 'searching' ? 'No bug so far' : 'Found no bug'}, but ${advice}.`
   if (status === 'searching') return 'No failure so far.'
