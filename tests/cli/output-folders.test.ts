@@ -42,7 +42,7 @@ it(
       using _shard = lockOutput(path.join(dir, 'out'), 'shared')
       expect(await grade()).toMatchObject(BUSY)
       expect(await grade('--shard', '1/1')).toMatchObject({ code: 0, stdout: expect.stringContaining('1 submission') })
-      expect(fs.readdirSync(path.join(dir, 'out'))).toEqual(['graded'])
+      expect(fs.readdirSync(path.join(dir, 'out'))).toEqual(['.gitignore', 'graded'])
     }
     await grade('--shard', '1/1')
     expect(fs.readdirSync(path.join(dir, 'out'))).toContain('results.json')
