@@ -7,6 +7,8 @@ import { inWebKit } from './webkit.ts'
 
 /** What a test can do in a browser that Playwright cannot drive. */
 interface Engine {
+  /** How long to wait for an element or a text. */
+  patience: { timeout: number }
   evaluate<T>(this: void, script: (argument: string) => T, argument?: string): Promise<T>
   /** Waits for an element that matches the XPath, and clicks it. */
   click(this: void, xpath: string): Promise<void>
@@ -24,12 +26,17 @@ const LONG = { timeout: PATIENCE_MS }
 /** WebDriver's code for the key. */
 const CONTROL = '\uE009'
 
-export const runInWebKit = (url: string, use: (engine: Engine) => Promise<void>, args: string[] = []): Promise<void> =>
+export const runInWebKit = (
+  url: string,
+  use: (engine: Engine) => Promise<void>,
+  { args = [] as string[], patience = LONG } = {},
+): Promise<void> =>
   inWebKit(
     url,
     async ({ send, evaluate }) => {
-      await send('timeouts', { implicit: LONG.timeout })
+      await send('timeouts', { implicit: patience.timeout })
       await use({
+        patience,
         evaluate,
         async click(xpath) {
           const [element] = Object.values((await send('element', { using: 'xpath', value: xpath })) as object)
@@ -58,6 +65,7 @@ const runInFirefox: Run = async (url, use) => {
   let page = await browser.newPage()
   await page.goto(url, LONG)
   await use({
+    patience: LONG,
     evaluate: (script, argument = '') => page.evaluate(script, argument) as Promise<ReturnType<typeof script>>,
     click: (xpath) => page.locator(`xpath/${xpath}`).setTimeout(LONG.timeout).click(),
     async selectAll() {
@@ -81,8 +89,8 @@ function paste(text: string): void {
   document.activeElement!.dispatchEvent(event)
 }
 
-export const shows = ({ evaluate }: Engine, text: RegExp): Promise<void> =>
-  expect.poll(() => evaluate(() => document.body.innerText), LONG).toMatch(text)
+export const shows = ({ evaluate, patience }: Engine, text: RegExp): Promise<void> =>
+  expect.poll(() => evaluate(() => document.body.innerText), patience).toMatch(text)
 
 export const press = ({ click }: Engine, name: string): Promise<void> =>
   click(`//*[self::button or self::a][normalize-space()="${name}" or @aria-label="${name}"][not(@disabled)]`)

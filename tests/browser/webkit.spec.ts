@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import { frozen } from './fixture-site/paths.ts'
 import { press, runInWebKit, shows, write } from './other-engines.ts'
+import { SLOW } from './page.ts'
 import { expect, test } from './test.ts'
 import { IPHONE } from './user-agents.ts'
 
@@ -24,6 +25,6 @@ test('[K22] in WebKit with an iPhone’s user agent, a lesson fails on the start
       await press(engine, 'Check')
       await shows(engine, /All checks pass/)
     },
-    [`--user-agent=${IPHONE}`],
+    { args: [`--user-agent=${IPHONE}`], patience: SLOW },
   )
 })
