@@ -3,7 +3,7 @@
 import ast
 from collections.abc import Iterator, Sequence
 
-from change import MOST_LINES, Change, Editor, after, before, needs_brackets, span_of
+from change import MAX_SPAN_LINES, Change, Editor, after, before, needs_brackets, span_of
 from features import features_of, likeness, pair_up
 from graft import Graft
 from matching import Matching
@@ -26,9 +26,26 @@ from syntax import (
 )
 
 #: Statements that are less alike than this are not versions of each other.
-LEAST = 0.35
+MIN_LIKENESS = 0.35
 #: The most lines to add.
-MOST_ADDED = 8
+MAX_ADDED_LINES = 8
+#: A statement that is less like the learner's version than this is also tried as a new one.
+CLOSE_LIKENESS = 0.7
+
+# What the likeness of two statements gains or loses beyond that of their features.
+BOTH_LOOPS_BONUS = 0.4
+SAME_TYPE_BONUS = 0.1
+DISTANCE_PENALTY = 0.1
+
+# The `Change.prior` of each thing that can be borrowed.
+EXPRESSION_PRIOR = 0.6
+HEAD_PRIOR = 0.5
+#: For one statement. It falls with the square root of their number.
+INSERTION_PRIOR = 0.5
+WRAPPING_PRIOR = 0.45
+STATEMENT_PRIOR = 0.35
+REPLACEMENT_PRIOR = 0.3
+
 Block = ast.If | ast.With | ast.AsyncWith | ast.Try
 
 
@@ -54,14 +71,16 @@ class Borrowing:
             if bool(bodies_of(theirs)) != bool(bodies_of(mine)):
                 return 0
             return (
-                0.4 * (isinstance(theirs, Loop) and isinstance(mine, Loop))
+                BOTH_LOOPS_BONUS * (isinstance(theirs, Loop) and isinstance(mine, Loop))
                 + likeness(bags[theirs], bags[mine])
-                + 0.1 * (type(theirs) is type(mine))
-                - 0.1 * abs(places[theirs] - places[mine])
+                + SAME_TYPE_BONUS * (type(theirs) is type(mine))
+                - DISTANCE_PENALTY * abs(places[theirs] - places[mine])
             )
 
         self._score = score
-        self._twins = pair_up([one.node for one in self._theirs], [one.node for one in own.statements], score, LEAST)
+        self._twins = pair_up(
+            [one.node for one in self._theirs], [one.node for one in own.statements], score, MIN_LIKENESS
+        )
 
     def changes(self) -> Iterator[Change]:
         for statement in self._theirs:
@@ -70,7 +89,7 @@ class Borrowing:
                 continue
             if (mine := self._twins.get(theirs)) is not None:
                 yield from self._revisions(theirs, mine)
-            if statement.parent is not None and (mine is None or self._score(theirs, mine) < 0.7):
+            if statement.parent is not None and (mine is None or self._score(theirs, mine) < CLOSE_LIKENESS):
                 yield from self._insertions(statement)
                 yield from self._wrappings(theirs)
                 yield from self._replacements(statement)
@@ -91,18 +110,19 @@ class Borrowing:
         editor, additions = self._editor, self._additions(theirs, is_head=True)
         if type(theirs) is type(mine):
             for span, edit in self._differences(theirs, mine, mine):
-                yield Change(
-                    0.6, span, editor.edit(edit), [one for one in additions if _is_needed(one, edit.text, additions)]
-                )
+                needed = [one for one in additions if _is_needed(one, edit.text, additions)]
+                yield Change(EXPRESSION_PRIOR, span, editor.edit(edit), needed)
         elif isinstance(theirs, ast.For | ast.While | ast.If) and isinstance(mine, ast.For | ast.While | ast.If):
             head = indented(
                 self._lines[theirs.lineno - 1 : last_line_of_head(theirs)], mine.col_offset - theirs.col_offset
             )
             span = (mine.lineno, last_line_of_head(mine))
-            yield Change(0.5, span, editor.splice((*span, head)), additions)
+            yield Change(HEAD_PRIOR, span, editor.splice((*span, head)), additions)
         if not bodies_of(mine):
             lines = self._text(theirs, theirs, mine.col_offset)
-            yield Change(0.35, span_of(mine), editor.splice((mine.lineno, last_line(mine), lines)), additions)
+            yield Change(
+                STATEMENT_PRIOR, span_of(mine), editor.splice((mine.lineno, last_line(mine), lines)), additions
+            )
 
     def _differences(self, theirs: ast.AST, mine: ast.AST, parent: ast.AST) -> Iterator[tuple[tuple[int, int], Edit]]:
         """Yields edits that each take over one differing part, the smaller ones first."""
@@ -121,7 +141,7 @@ class Borrowing:
         if (
             isinstance(theirs, ast.expr)
             and isinstance(mine, ast.expr)
-            and last_line(mine) - mine.lineno < 2 * MOST_LINES
+            and last_line(mine) - mine.lineno < 2 * MAX_SPAN_LINES
         ):
             if isinstance(parent, ast.JoinedStr):
                 return
@@ -159,7 +179,7 @@ class Borrowing:
         """Yields the statement alone, and together with the unmatched ones that follow it."""
         run: list[Clause] = []
         for one in statement.body[statement.position :]:
-            if run and one in self._twins or last_line(one) - statement.node.lineno >= MOST_ADDED:
+            if run and one in self._twins or last_line(one) - statement.node.lineno >= MAX_ADDED_LINES:
                 return
             run = [*run, one]
             yield run
@@ -182,7 +202,7 @@ class Borrowing:
                 part = put(anchor, self._text(run[0], run[-1], anchor.col_offset))
                 line = max(one for one in self._code_lines() if one < part[0])
                 yield Change(
-                    0.5 / len(run) ** 0.5,
+                    INSERTION_PRIOR / len(run) ** 0.5,
                     (line, next((one for one in self._code_lines() if one > line), line)),
                     self._editor.splice(part),
                     self._additions(*run),
@@ -208,7 +228,7 @@ class Borrowing:
         rest = self._lines[last_line(theirs.body[-1]) : last_line(theirs)] if isinstance(theirs, ast.Try) else []
         lines = [*head, *self._editor.lines_of(first, last, column + 4), *indented(rest, column - theirs.col_offset)]
         yield Change(
-            0.45,
+            WRAPPING_PRIOR,
             span_of(first, last),
             self._editor.splice((first_line(first), last_line(last), lines)),
             self._additions(theirs),
@@ -230,11 +250,11 @@ class Borrowing:
                 : next((i for i, one in enumerate(old) if one in matched or one not in self._own_nodes()), len(old))
             ]
             old.sort(key=first_line)
-            if not old or isinstance(old[0], Function) or last_line(old[-1]) - old[0].lineno >= MOST_ADDED:
+            if not old or isinstance(old[0], Function) or last_line(old[-1]) - old[0].lineno >= MAX_ADDED_LINES:
                 continue
             for run in self._runs(statement):
                 part = (first_line(old[0]), last_line(old[-1]), self._text(run[0], run[-1], old[0].col_offset))
-                yield Change(0.3, part[:2], self._editor.splice(part), self._additions(*run))
+                yield Change(REPLACEMENT_PRIOR, part[:2], self._editor.splice(part), self._additions(*run))
 
 
 def _parts(theirs: ast.AST, mine: ast.AST) -> Iterator[tuple[ast.AST, ast.AST]]:

@@ -25,9 +25,9 @@ from swaps import find_swaps
 from syntax import indented
 
 #: No search has the time for more.
-MOST_EDITS = 200
+MAX_EDITS = 200
 #: Edits are made for this many lines of definitions, so that the work stays bounded.
-MOST_LINES = 600
+MAX_LINES = 600
 #: What a change loses if the learner has written none of its lines.
 UNTOUCHED = 0.6
 #: The same if it leaves a helper or a constant unused. A change to that says more.
@@ -67,13 +67,13 @@ class Task:
         parts = list(dict.fromkeys(part for one in chosen for part in (one, *one.methods)))
         target = Target(self.matching, self.editable) if self.matching else None
         scored: list[tuple[float, Definition, Change]] = []
-        room = MOST_LINES
+        room = MAX_LINES
         for one in parts:
             if len(one.lines) <= room:
                 room -= 0 if one.methods else len(one.lines)
                 scored += ((score, one, change) for score, change in self._scored(one, target))
         scored.sort(key=lambda entry: -entry[0])
-        return [self._describe_edit(one, change) for _, one, change in scored[:MOST_EDITS]]
+        return [self._describe_edit(one, change) for _, one, change in scored[:MAX_EDITS]]
 
     def _describe_edit(self, own: Definition, change: Change) -> Json:
         first, last = change.span

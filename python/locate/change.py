@@ -9,7 +9,7 @@ from project import Definition, Patch
 from syntax import Clause, Statement, first_line, indented, last_line, last_line_of_head
 
 #: A longer statement is named by its head.
-MOST_LINES = 5
+MAX_SPAN_LINES = 5
 #: These bind more tightly than anything that they can be put into.
 ATOMS = (
     ast.Name | ast.Constant | ast.Attribute | ast.Call | ast.Subscript | ast.JoinedStr | ast.List | ast.Dict | ast.Set
@@ -34,7 +34,7 @@ class Change(NamedTuple):
 
 def span_of(*nodes: Clause) -> Span:
     first, last = min(map(first_line, nodes)), max(map(last_line, nodes))
-    return (first, last) if last - first < MOST_LINES else (first, max(map(last_line_of_head, nodes)))
+    return (first, last) if last - first < MAX_SPAN_LINES else (first, max(map(last_line_of_head, nodes)))
 
 
 def needs_brackets(node: ast.AST, parent: ast.AST) -> bool:

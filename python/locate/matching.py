@@ -9,8 +9,8 @@ from project import Definition, Project
 from syntax import Function, bound_by, is_docstring
 
 #: Below these, two definitions or names are taken to have nothing to do with each other.
-LEAST_FOR_DEFINITIONS = 0.4
-LEAST_FOR_NAMES = 0.3
+MIN_DEFINITION_LIKENESS = 0.4
+MIN_NAME_LIKENESS = 0.3
 
 
 class Matching:
@@ -42,11 +42,11 @@ class Matching:
             return likeness(first[name], second[other]) + likeness_of_names(name, other) / 2
 
         return {name: name for name in same} | pair_up(
-            sorted(theirs.locals - same), sorted(own.locals - same), score, LEAST_FOR_NAMES
+            sorted(theirs.locals - same), sorted(own.locals - same), score, MIN_NAME_LIKENESS
         )
 
     def _pair(self, theirs: list[Definition], own: list[Definition]) -> dict[Definition, Definition]:
-        return pair_up(theirs, own, self._score, LEAST_FOR_DEFINITIONS)
+        return pair_up(theirs, own, self._score, MIN_DEFINITION_LIKENESS)
 
     def _score(self, theirs: Definition, own: Definition) -> float:
         if theirs.kind != own.kind or theirs.module.service != own.module.service:
@@ -99,7 +99,7 @@ class Matching:
             is_free = name not in same and other not in same
             return is_free and likeness(first[f".{name}"], second[f".{other}"]) + likeness_of_names(name, other) / 2
 
-        return methods | pair_up(theirs, own, score, LEAST_FOR_NAMES)
+        return methods | pair_up(theirs, own, score, MIN_NAME_LIKENESS)
 
 
 def fields_of(node: ast.ClassDef) -> list[ast.stmt]:

@@ -11,7 +11,7 @@ from project import Definition
 from syntax import Clause, bodies_of, bound_by, first_line, last_line, parse_lines, statements_in, walk_head
 
 #: A change that leads further than this from the model solution is not tried.
-LEAST_GAIN = -0.6
+MIN_GAIN = -0.6
 
 
 class Head(NamedTuple):
@@ -92,7 +92,7 @@ class Ranking:
             return change.prior
         gain = self._gain(self._target, old, new, change.is_move)
         # Code that agrees with the model is innocent, even if a change to it makes up for a mistake elsewhere.
-        return None if gain < LEAST_GAIN and not change.is_move else change.prior + gain
+        return None if gain < MIN_GAIN and not change.is_move else change.prior + gain
 
     def _gain(self, target: Target, old: Version, new: Version, is_move: bool) -> float:
         if is_move:

@@ -15,7 +15,7 @@ from .machine import Compose, Control
 from .wire import LabError, OnlySimulated
 
 # The longest call of a check, in real seconds. Longer ones need virtual time.
-LONGEST = float(os.environ.get("FAULTLINE_LONGEST", "60"))
+MAX_WAIT = float(os.environ.get("FAULTLINE_LONGEST", "60"))
 HTTP_EVENTS = {
     "net.connect",
     "net.established",
@@ -247,7 +247,7 @@ def _listens(address: str, until: float) -> bool:
 
 
 def _in_time(seconds: float, what: str) -> None:
-    if seconds > LONGEST:
+    if seconds > MAX_WAIT:
         raise OnlySimulated(
-            f"{what}: real time, more than the {LONGEST:g} s that a check may wait here (FAULTLINE_LONGEST)"
+            f"{what}: real time, more than the {MAX_WAIT:g} s that a check may wait here (FAULTLINE_LONGEST)"
         )

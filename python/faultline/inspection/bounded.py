@@ -20,7 +20,7 @@ COSTLY = Bounds(steps=20_000, length=1_000)
 COSTLY_FUNCTIONS = frozenset("glob instr json_patch jsonb_patch like ltrim randomblob replace rtrim trim unhex".split())
 
 STEPS_PER_CALL = 1000
-LONGEST_STATEMENT = 200_000
+MAX_STATEMENT_LENGTH = 200_000
 
 # What reading a hostile file can raise. SQLite's own messages may quote bytes that are not UTF-8.
 FAILURES = (sqlite3.Error, MemoryError, ValueError)
@@ -49,7 +49,7 @@ class BoundedConnection:
     def __init__(self, path: str) -> None:
         self._connection = sqlite3.connect(path)
         self._connection.text_factory = lambda text: text.decode(errors="replace")
-        self._connection.setlimit(sqlite3.SQLITE_LIMIT_SQL_LENGTH, LONGEST_STATEMENT)
+        self._connection.setlimit(sqlite3.SQLITE_LIMIT_SQL_LENGTH, MAX_STATEMENT_LENGTH)
         self._connection.set_progress_handler(self._is_spent, STEPS_PER_CALL)
         self._connection.set_authorizer(self._notice_function)
         self.allow(STORED)

@@ -6,14 +6,14 @@ from typing import Any
 from .bounded import FAILURES, BoundedConnection, explain, quote
 from .rows import Table, read_rows
 
-MOST_TABLES = 200
-LONGEST_NAME = 1000
+MAX_TABLES = 200
+MAX_NAME_LENGTH = 1000
 
 # A virtual table has no pages and computes its rows, so it is treated as a view.
 TABLES = f"""
 SELECT CAST(name AS TEXT), type = 'view' OR NOT ifnull(rootpage, 0) FROM sqlite_master
-WHERE type IN ('table', 'view') AND substr(name, 1, 7) <> 'sqlite_' AND length(name) <= {LONGEST_NAME}
-ORDER BY 1 LIMIT {MOST_TABLES + 1}"""
+WHERE type IN ('table', 'view') AND substr(name, 1, 7) <> 'sqlite_' AND length(name) <= {MAX_NAME_LENGTH}
+ORDER BY 1 LIMIT {MAX_TABLES + 1}"""
 
 
 def inspect(copies: dict[str, str], choice: dict[str, str], most_rows: int, longest_value: int) -> dict[str, Any]:
@@ -46,11 +46,11 @@ def list_tables(database: str, path: str) -> dict[str, Any]:
                     columns=[],
                     count=None if is_view else count_rows(connection, name),
                 )
-                for name, is_view in found[:MOST_TABLES]
+                for name, is_view in found[:MAX_TABLES]
             ]
     except FAILURES as error:
         return {"name": database, "tables": [], "error": explain(error)}
-    return {"name": database, "tables": tables, "hasMoreTables": len(found) > MOST_TABLES}
+    return {"name": database, "tables": tables, "hasMoreTables": len(found) > MAX_TABLES}
 
 
 def count_rows(connection: BoundedConnection, table: str) -> int | None:

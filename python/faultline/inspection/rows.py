@@ -5,7 +5,7 @@ from typing import Any, TypedDict
 from .bounded import COMPUTED, FAILURES, STORED, BoundedConnection, explain, quote
 
 # Characters of all values together, after which no further row is read. A table may have 2,000 columns.
-MOST_CHARACTERS = 1_000_000
+MAX_CHARACTERS = 1_000_000
 SHOWN_BYTES = 16
 # The `hidden` of PRAGMA table_xinfo for a virtual table's arguments, and for a column that is computed when it is read.
 ARGUMENT, GENERATED = 1, 2
@@ -32,7 +32,7 @@ def read_rows(connection: BoundedConnection, table: Table, most_rows: int, longe
             {"name": name, "type": kind, "isNullable": not is_required, "isKey": key > 0, "default": default}
             for _, name, kind, is_required, default, key, _ in columns
         ]
-        room = MOST_CHARACTERS
+        room = MAX_CHARACTERS
         for written, *values in connection.execute(f"{build_select(connection, table, columns)} LIMIT {most_rows}"):
             texts = [to_text(value, longest_value) for value in values]
             rows.append({"written": written, "values": texts})

@@ -11,7 +11,7 @@ T = TypeVar("T")
 SYLLABLES = ("ba", "be", "bo", "do", "fe", "fi", "ka", "ke", "la", "lo", "lu", "mi")
 SYLLABLES += ("mo", "na", "no", "ri", "ro", "sa", "ta", "te", "tu", "va", "vi", "zo")
 # Far below the number of different words and IDs, so that finding an unused one stays quick.
-MOST_UNIQUE = 5000
+MAX_UNIQUE = 5000
 READS = ("GET", "HEAD", "OPTIONS")
 
 
@@ -102,8 +102,8 @@ class Draw:
 
     def _is_new(self, value: str) -> bool:
         __tracebackhide__ = True
-        if len(self._used) >= MOST_UNIQUE:
-            raise LabError(f"draw: a check can draw at most {MOST_UNIQUE:,} words, names and IDs")
+        if len(self._used) >= MAX_UNIQUE:
+            raise LabError(f"draw: a check can draw at most {MAX_UNIQUE:,} words, names and IDs")
         is_new = value not in self._used
         self._used.add(value)
         return is_new

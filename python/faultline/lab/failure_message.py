@@ -9,9 +9,9 @@ from _pytest.fixtures import FixtureLookupError
 from .records import Response
 from .wire import LabDidNotStart, LabEnded, LabError
 
-LONGEST = 600
+MAX_LENGTH = 600
 # The most responses to examine in one list.
-MOST_RESPONSES = 5
+MAX_RESPONSES = 5
 
 
 class CheckStuck(BaseException):
@@ -62,7 +62,7 @@ def _assertion(text):
 
 def one_line(text):
     line = ' '.join(text.split())
-    return line if len(line) <= LONGEST else f'{line[:LONGEST]}...'
+    return line if len(line) <= MAX_LENGTH else f'{line[:MAX_LENGTH]}...'
 
 
 def place_of(error):
@@ -88,10 +88,10 @@ def _responses(value):
     if isinstance(value, Response):
         return [value]
     if type(value).__name__ == 'Deployed':
-        return value.failed[:MOST_RESPONSES]
+        return value.failed[:MAX_RESPONSES]
     if isinstance(value, (list, tuple)):
         found = [one for one in value if isinstance(one, Response)]
-        return sorted(found, key=lambda one: (one.ok, -one.elapsed))[:MOST_RESPONSES]
+        return sorted(found, key=lambda one: (one.ok, -one.elapsed))[:MAX_RESPONSES]
     return []
 
 

@@ -15,7 +15,7 @@ from .wire import LabError, ask
 ROUTE = re.compile(r"(?:([A-Z|]+) )?(/[^\s?]*)")
 PARAMETER = re.compile(r"\{\w+\}")
 # How far the search for an order goes. Once a check is undecided, only a quick failure can still change that.
-MOST_STEPS = 30_000
+MAX_STEPS = 30_000
 STEPS_ONCE_UNDECIDED = 2_000
 
 
@@ -196,7 +196,7 @@ class History:
 
 def _may_go_on(steps: float) -> bool:
     """Asking also renews the check's budget of instructions."""
-    return steps < (STEPS_ONCE_UNDECIDED if ask("alive")["isUndecided"] else MOST_STEPS)
+    return steps < (STEPS_ONCE_UNDECIDED if ask("alive")["isUndecided"] else MAX_STEPS)
 
 
 def _seconds(ns: int | None) -> float:

@@ -14,8 +14,8 @@ from .records import Response
 from .wire import LabError
 
 # The model is run in every order of the requests that are sent at once.
-MOST_AT_ONCE = 5
-LONGEST_JSON = 160
+MAX_AT_ONCE = 5
+MAX_JSON_LENGTH = 160
 FORMS = 'return a status, alone or with a body or a reason: 404, or 201, {"total": 24}, or 409, "no cups were left"'
 
 
@@ -95,10 +95,10 @@ def _agreeing(expected: list[_Expected], responses: list[Response]) -> int:
 def _requests_of(step: tuple | list[tuple]) -> list[Request]:
     __tracebackhide__ = True
     group = step if isinstance(step, list) else [step]
-    if not 1 <= len(group) <= MOST_AT_ONCE or not all(isinstance(one, tuple) and 2 <= len(one) <= 4 for one in group):
+    if not 1 <= len(group) <= MAX_AT_ONCE or not all(isinstance(one, tuple) and 2 <= len(one) <= 4 for one in group):
         raise LabError(
             f'lab.compare(): {step!r} is not a step; write a request such as ("POST", url, json), '
-            f"or a list of up to {MOST_AT_ONCE} that are sent at once"
+            f"or a list of up to {MAX_AT_ONCE} that are sent at once"
         )
     return [Request(*one) for one in group]
 
@@ -169,4 +169,4 @@ def _difference(requests: list[Request], responses: list[Response], expected: li
 
 def _short(value: object) -> str:
     text = json.dumps(value, default=repr, ensure_ascii=False)
-    return text if len(text) <= LONGEST_JSON else f"{text[:LONGEST_JSON]}..."
+    return text if len(text) <= MAX_JSON_LENGTH else f"{text[:MAX_JSON_LENGTH]}..."

@@ -9,8 +9,7 @@ from urllib.parse import urlsplit
 from .draw import Draw
 from .history import History
 from .lab import Lab, _content
-from .promises import WatchedLab
-from .scenarios import Examine, Recover, Route, Scenario, Send, Trouble, Wait
+from .scenarios import Examine, Injection, Recover, Route, Scenario, Send, Wait
 from .wire import LabError
 
 MAX_NAMED_REQUESTS = 3
@@ -50,13 +49,21 @@ class Probe(NamedTuple):
     every: float
 
 
+class Client(NamedTuple):
+    """What all scenarios of a check have in common. `timeout`: the seconds for which a request waits."""
+
+    setup: Callable[[Lab], Any]
+    probes: Sequence[Probe]
+    timeout: float
+
+
 class Playback:
     """Sends the steps' requests, and meanwhile those of the probes."""
 
-    def __init__(self, lab: WatchedLab, setup: Callable[[Lab], Any], probes: Sequence[Probe], timeout: float) -> None:
-        self._lab, self._probes, self._timeout = lab, probes, timeout
-        self._given = setup(lab)
-        self._due = [lab.now + probe.every for probe in probes]
+    def __init__(self, lab: Lab, client: Client) -> None:
+        self._lab, self._probes, self._timeout = lab, client.probes, client.timeout
+        self._given = client.setup(lab)
+        self._due = [lab.now + probe.every for probe in client.probes]
         self.requests: dict[tuple[Route, int], Any] = {}
         self._clauses: list[str] = []
         self._consumed_at = 0.0
@@ -68,9 +75,10 @@ class Playback:
             clauses = [*clauses[: MAX_CLAUSES - 1], f"{len(clauses) - MAX_CLAUSES + 1} more steps followed"]
         return "; ".join(clauses)
 
-    def play(self, scenario: Scenario) -> None:
+    def play(self, scenario: Scenario, examine: Callable[[], None] | None) -> None:
+        """`examine` awaits the eventual promises, if there are any."""
         __tracebackhide__ = True
-        trouble = None
+        fault = None
         with ExitStack() as active:
             for step in scenario:
                 match step:
@@ -79,16 +87,16 @@ class Playback:
                     case Wait(seconds):
                         self._clauses.append(f"{seconds:.4g} s passed")
                         self._wait(seconds)
-                    case Trouble():
-                        trouble = step
+                    case Injection():
+                        fault = step
                         self._clauses.append(step.words)
                         active.enter_context(step.during())
-                    case Recover() if trouble is not None:
-                        self._clauses.append("it was restarted" if trouble.interrupts else "the fault was cleared")
+                    case Recover() if fault is not None:
+                        self._clauses.append("it was restarted" if fault.interrupts else "the fault was cleared")
                         active.close()
-                    case Examine() if any(promise.within is not None for promise in self._lab._promises):
+                    case Examine() if examine is not None:
                         self._settle()
-                        self._lab._watch(eventual_only=True)
+                        examine()
         self._settle()
 
     def _settle(self) -> None:

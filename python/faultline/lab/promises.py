@@ -4,15 +4,20 @@ import inspect
 import math
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 from _pytest.pathlib import import_path
 
+from .failure_message import is_mistake
 from .hints import Hints
 from .history import History, Lookups
 from .lab import Lab
+from .playback import Client, Playback
+from .scenarios import Route, Scenario
+from .traffic_notes import note_empty_lookups
 from .wire import LabError
 
 MARKED = re.compile(r"^@pytest\.mark\.promise\b", re.MULTILINE)
@@ -83,6 +88,17 @@ def _why_unwatched(function: Callable[..., None], path: Path, sources: dict[Path
     return ""
 
 
+class Outcome(NamedTuple):
+    """How a scenario went. `requests`: what each route made for each of its turns."""
+
+    error: Exception | None
+    broken: Promise | None
+    requests: dict[tuple[Route, int], Any]
+
+    def fails_like(self, other: Outcome) -> bool:
+        return type(self.error) is type(other.error) and self.broken is other.broken
+
+
 class WatchedLab(Lab):
     """A lab whose worlds have to keep promises."""
 
@@ -106,6 +122,36 @@ class WatchedLab(Lab):
             # From here on, the services are not the learner's.
             self._promises = []
         return super().experiment(file, on)
+
+    @property
+    def _has_promises(self) -> bool:
+        return bool(self._promises)
+
+    def _play(self, scenario: Scenario, client: Client) -> Outcome:
+        """Plays a scenario in a fresh world, and stays in that world. Only a mistake in the check is raised."""
+        __tracebackhide__ = True
+        self._ask("open", seed=self.seed)
+        self._broken = self._happened = None
+        self._hints = Hints()
+        playback = Playback(self, client)
+        has_eventual = any(promise.within is not None for promise in self._promises)
+        try:
+            playback.play(scenario, partial(self._watch, eventual_only=True) if has_eventual else None)
+            self._watch()
+        except Exception as error:
+            if is_mistake(error):
+                raise
+            return Outcome(error, self._broken, playback.requests)
+        finally:
+            self._happened = f"What happened: {playback.story}" if playback.story else None
+        return Outcome(None, None, playback.requests)
+
+    def _note_empty_lookups(self) -> None:
+        note_empty_lookups(self._lookups)
+
+    def _stop_watching(self) -> None:
+        """After the last scenario, whatever else fails in the check has nothing to do with the traffic."""
+        self._happened, self._promises = None, []
 
     def _watch_each(self, worlds: Iterator[Any]) -> Iterator[Any]:
         __tracebackhide__ = True

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 # The most runs that shrinking may take. What is left after them still fails, but may not be minimal.
-MOST_SHRINKING_RUNS = 80
+MAX_SHRINKING_RUNS = 80
 # The search ends after this many schedules if no two threads have ever been in the project's code at once.
 WITHOUT_THREADS = 4
 
@@ -82,7 +82,7 @@ class _Shrinker:
 
     def _fails(self, at: Sequence[str]) -> Run | None:
         key = tuple(at)
-        if key not in self._failures and len(self._failures) < MOST_SHRINKING_RUNS:
+        if key not in self._failures and len(self._failures) < MAX_SHRINKING_RUNS:
             tried = self._run({"schedule": self._schedule, "at": list(at)})
             self._failures[key] = None if tried.passed else tried
         return self._failures.get(key)

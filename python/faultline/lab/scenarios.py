@@ -28,8 +28,8 @@ class Wait(NamedTuple):
     seconds: float
 
 
-class Trouble(NamedTuple):
-    """Something that goes wrong from this step until `Recover`, and for at least `lasts` seconds."""
+class Injection(NamedTuple):
+    """A fault that is active from this step until `Recover`, and for at least `lasts` seconds."""
 
     words: str
     during: Callable[[], AbstractContextManager[Any]]
@@ -40,14 +40,14 @@ class Trouble(NamedTuple):
 
 
 class Recover:
-    """Ends the trouble."""
+    """Clears the fault."""
 
 
 class Examine:
     """Awaits the eventual promises before a retry can make up for something that was accepted and then lost."""
 
 
-type Scenario = list[Send | Wait | Trouble | Recover | Examine]
+type Scenario = list[Send | Wait | Injection | Recover | Examine]
 
 
 class Planner:
@@ -85,28 +85,28 @@ class Planner:
         below = [self._send([route] * (limit - 1)) for route in routes or self._routes]
         return [*below, self.tour(), self.tour(), *self._across_windows(routes)]
 
-    def troubled(self, trouble: Trouble, limit: int, recovery: float) -> Scenario:
-        """A stream that reaches the limit during the trouble, and then again. Afterwards, some of its callers retry."""
-        routes = trouble.routes or self._routes
+    def with_fault(self, fault: Injection, limit: int, recovery: float) -> Scenario:
+        """A stream that reaches the limit during the fault, and then again. Afterwards, some of its callers retry."""
+        routes = fault.routes or self._routes
         before = self.tour(routes)
         stream = self._send(
             list(itertools.islice(itertools.cycle(routes), max(len(routes), 2 * limit + 1))), STREAM_GAP
         )
-        during = [stream._replace(waits=False), trouble] if trouble.interrupts else [trouble, stream]
+        during = [stream._replace(waits=False), fault] if fault.interrupts else [fault, stream]
         retries = Send(stream.turns[-len(routes) :])
         after = [*self._across_windows(routes), Wait(recovery), Examine(), retries, self.tour()]
-        return [before, *during, Wait(trouble.lasts), Recover(), *after]
+        return [before, *during, Wait(fault.lasts), Recover(), *after]
 
-    def troubled_crowds(self, trouble: Trouble, size: int, routes: Sequence[Route], recovery: float) -> Scenario:
+    def crowds_with_fault(self, fault: Injection, size: int, routes: Sequence[Route], recovery: float) -> Scenario:
         """A pool stays full for long only if what it serves is slow."""
         *crowds, tour = self.crowds(size, routes)
-        return [trouble, *crowds, Recover(), Wait(recovery), tour]
+        return [fault, *crowds, Recover(), Wait(recovery), tour]
 
-    def in_a_row(self, troubles: Sequence[Trouble], recovery: float) -> Scenario:
-        """Each trouble meets what the earlier ones have left unfinished, because no caller retries. Crashes come last."""
+    def in_a_row(self, faults: Sequence[Injection], recovery: float) -> Scenario:
+        """Each fault meets what the earlier ones have left unfinished, because no caller retries. Crashes come last."""
         steps: Scenario = []
-        for trouble in sorted(troubles, key=lambda one: one.interrupts):
-            steps += [trouble, self.tour(trouble.routes), Recover(), Wait(recovery), self.tour(trouble.routes)]
+        for fault in sorted(faults, key=lambda one: one.interrupts):
+            steps += [fault, self.tour(fault.routes), Recover(), Wait(recovery), self.tour(fault.routes)]
         return [*steps, self.tour()]
 
     def volume(self, count: int, routes: Sequence[Route]) -> Scenario:
@@ -114,17 +114,17 @@ class Planner:
         first = Send(tuple(zip(self._routes, itertools.count(1))))
         return [first, *(self._send([route] * (count + 1)) for route in routes or self._routes), self.tour(), first]
 
-    def briefly_troubled(self, trouble: Trouble, tour: Send, recovery: float) -> Scenario:
+    def with_brief_fault(self, fault: Injection, tour: Send, recovery: float) -> Scenario:
         """For a failure point, of which there are many. `tour`: the requests with which it was found."""
         return [
-            trouble,
+            fault,
             tour,
-            Wait(trouble.lasts),
+            Wait(fault.lasts),
             Recover(),
             Wait(recovery),
             Examine(),
             tour,
-            self.tour(trouble.routes),
+            self.tour(fault.routes),
         ]
 
 
@@ -144,7 +144,7 @@ def shrink(scenario: Scenario, fails: Callable[[Scenario], bool]) -> Scenario:
 
     while len(scenario) > 1 and adopt(scenario[: len(scenario) // 2]):
         pass
-    is_calm = not any(isinstance(step, Trouble) for step in scenario)
+    is_calm = not any(isinstance(step, Injection) for step in scenario)
     while is_calm and len(scenario) > 2 and adopt(scenario[len(scenario) // 2 :]):
         pass
     for place in reversed(range(len(scenario))):

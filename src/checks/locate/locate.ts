@@ -2,10 +2,10 @@ import type { Files } from '../../contract/files.ts'
 import type { LocateRequest, Location, Place } from '../../contract/location.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
 import { Candidates, type Candidate } from './candidates.ts'
-import { Experiments, type Change } from './experiments.ts'
+import { Experiments, type Budget, type Change } from './experiments.ts'
 import { chooseGoal } from './goal.ts'
 import { Runner } from './runner.ts'
-import { Search, suspectsOf } from './search.ts'
+import { findAlternative, findEdits, findSwaps, narrowSwaps, proposeEdits, suspectsOf } from './search.ts'
 
 export interface LocateOptions extends LocateRequest {
   /** The files of python/locate. */
@@ -14,8 +14,9 @@ export interface LocateOptions extends LocateRequest {
   now?: () => number
 }
 
-/** Swaps seldom fit a design that differs much from the model's, so they leave this share of the limits to edits. */
-const FOR_EDITS = 0.5
+const BUDGET: Budget = { changes: 150, ms: 120_000 }
+/** Swaps seldom fit a design that differs much from the model's, so they leave half of the budget to edits. */
+const SWAP_BUDGET: Budget = { changes: BUDGET.changes / 2, ms: BUDGET.ms / 2 }
 /** To name more definitions than this is no help. */
 const MAX_SUSPECTS = 4
 
@@ -36,24 +37,25 @@ export async function locate(options: LocateOptions): Promise<Location | null> {
   const goal = chooseGoal(lesson, [...results, ...others], step)
   const experiments = new Experiments(runner, candidates, goal, () => now() - begun)
   let found: Location | null = null
-  const tell = (cure: Change, alternative?: Candidate): void => {
-    if (cure.flatMap(suspectsOf).length > MAX_SUSPECTS) return
-    const places = cure.map(toPlace).sort(byPosition)
+  const tell = (fix: Change, alternative?: Candidate): void => {
+    if (fix.flatMap(suspectsOf).length > MAX_SUSPECTS) return
+    const places = fix.map(toPlace).sort(byPosition)
     if (alternative) places.push({ ...toPlace(alternative), isAlternative: true })
-    found = { places, checks: goal.failing.map(({ id }) => id), changed: candidates.apply(cure)! }
+    found = { places, checks: goal.failing.map(({ id }) => id), changed: candidates.apply(fix)! }
     options.onFound?.(found)
   }
-  const search = new Search(runner, candidates, experiments, candidates.orderModels(goal.models))
-  experiments.share = 1 - FOR_EDITS
-  const swapped = await search.swap()
-  experiments.share = 1
-  if (swapped) tell(swapped.cure)
+  const models = candidates.orderModels(goal.models)
+  const search = { runner, candidates, experiments, budget: BUDGET }
+  const swapped = await findSwaps({ ...search, budget: SWAP_BUDGET }, models)
+  if (swapped) tell(swapped.fix)
   // A helper that the swap has bypassed leaves the function in doubt.
-  if (options.stopsAtFunction && swapped?.cure.length === 1 && swapped.cure[0]!.bypassed.length === 0) return found
-  const edited = await (swapped ? search.narrow(swapped.cure, swapped.model) : search.edit())
+  if (options.stopsAtFunction && swapped?.fix.length === 1 && swapped.fix[0]!.bypassed.length === 0) return found
+  if (swapped?.fix.every(({ target }) => target.kind === 'gap')) return found
+  const edits = await proposeEdits(search, swapped?.model ?? models[0], swapped?.fix.flatMap(suspectsOf) ?? [])
+  const edited = await (swapped ? narrowSwaps(search, swapped.fix, edits) : findEdits(search, edits))
   if (!edited) return found
   tell(edited)
-  const alternative = await search.findAlternative(edited)
+  const alternative = await findAlternative(search, edited, edits)
   if (alternative) tell(edited, alternative)
   return found
 }

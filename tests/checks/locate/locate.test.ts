@@ -133,11 +133,11 @@ describe('[G70] locating a mistake', () => {
     expect(lines).toEqual([[lineOf(text, BOUND[1]), lineOf(text, BOUND[1])]])
   })
 
-  it('names no change that cures one check and breaks another', async () => {
+  it('names no change that fixes one check and breaks another', async () => {
     // Small orders cost 9 only because of the mistake in the bound, so no single edit is right.
     const text = withMistakes(['count >= DISCOUNT_FROM', 'count == 77'], ['return 8 * count', 'return 41'])
-    const cured = await check(text.replace('return 9 * count', 'return 8 * count'))
-    expect(cured.results.find(({ id }) => id.endsWith('bulk'))?.outcome).toBe('passed')
+    const fixed = await check(text.replace('return 9 * count', 'return 8 * count'))
+    expect(fixed.results.find(({ id }) => id.endsWith('bulk'))?.outcome).toBe('passed')
     expect((await search(text, { lesson: HIDDEN })).found).toBeNull()
   })
 
