@@ -1,5 +1,5 @@
 import { spawn, type ChildProcess } from 'node:child_process'
-import { once } from 'node:events'
+import { EventEmitter, once } from 'node:events'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -18,6 +18,7 @@ const ONLY_THE_TAB = [
 interface Reply {
   id?: number
   method?: string
+  params?: unknown
   result?: unknown
   error?: { message: string }
 }
@@ -35,6 +36,7 @@ export class BareTab {
   readonly #browser: ChildProcess
   readonly #profile: string
   readonly #waiting = new Map<number, PromiseWithResolvers<unknown>>()
+  readonly #events = new EventEmitter()
   #session: string | undefined
   #lastId = 0
 
@@ -59,8 +61,8 @@ export class BareTab {
     this.#browser.once('exit', () => this.#failAll('Chromium has ended'))
   }
 
-  /** `gigabytes`: the memory that the device reports to pages. */
-  static async open(gigabytes: number): Promise<BareTab> {
+  /** `gigabytes`: the memory that the device reports to pages. `cores`: the same, if not the machine's own. */
+  static async open(gigabytes: number, cores?: number): Promise<BareTab> {
     const tab = new BareTab()
     const { targetInfos } = await tab.#send<{ targetInfos: { type: string; targetId: string }[] }>('Target.getTargets')
     const { targetId } = targetInfos.find(({ type }) => type === 'page')!
@@ -70,6 +72,7 @@ export class BareTab {
     await tab.#send('Page.addScriptToEvaluateOnNewDocument', {
       source: `Object.defineProperty(Navigator.prototype, 'deviceMemory', { get: () => ${gigabytes} })`,
     })
+    if (cores) await tab.#send('Emulation.setHardwareConcurrencyOverride', { hardwareConcurrency: cores })
     await tab.#send('Page.addScriptToEvaluateOnNewDocument', { source: `(${String(haveUsualControls)})()` })
     await tab.#send('Emulation.setFocusEmulationEnabled', { enabled: true })
     return tab
@@ -78,6 +81,18 @@ export class BareTab {
   /** The id of Chromium's first process, from which all others descend. */
   get pid(): number {
     return this.#browser.pid!
+  }
+
+  /** The id of the page's own process. A trace names the process of each mark. */
+  async findPageProcess(): Promise<number> {
+    const traced: { name: string; pid: number }[] = []
+    const collect = ({ value }: { value: typeof traced }): number => traced.push(...value)
+    this.#events.on('Tracing.dataCollected', collect)
+    await this.#send('Tracing.start', { traceConfig: { includedCategories: ['blink.user_timing'] } })
+    await this.evaluate(() => void performance.mark('in the page'))
+    await Promise.all([once(this.#events, 'Tracing.tracingComplete'), this.#send('Tracing.end')])
+    this.#events.off('Tracing.dataCollected', collect)
+    return traced.find(({ name }) => name === 'in the page')!.pid
   }
 
   /** Resolves when the page's document has been committed. */
@@ -115,7 +130,8 @@ export class BareTab {
     return reply.promise as Promise<T>
   }
 
-  #receive({ id = 0, method, result, error }: Reply): void {
+  #receive({ id = 0, method, params, result, error }: Reply): void {
+    if (method) this.#events.emit(method, params)
     if (method === 'Inspector.targetCrashed') this.#failAll('the tab has crashed')
     if (error) this.#waiting.get(id)?.reject(new Error(error.message))
     else this.#waiting.get(id)?.resolve(result)

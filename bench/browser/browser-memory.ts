@@ -19,9 +19,10 @@ export function withDescendants(pid: number): number[] {
 }
 
 /** The proportional memory (PSS, so only on Linux) of a process and each of its descendants, in MB, largest first. */
-export function processMemory(pid: number): { type: string; mb: number }[] {
+export function processMemory(pid: number): { id: number; type: string; mb: number }[] {
   return withDescendants(pid)
     .map((one) => ({
+      id: one,
       type: /--type=([\w-]+)/.exec(read(`/proc/${one}/cmdline`))?.[1] ?? 'browser',
       mb: Number(/^Pss:\s+(\d+)/m.exec(read(`/proc/${one}/smaps_rollup`))?.[1] ?? 0) / 1024,
     }))
@@ -30,10 +31,31 @@ export function processMemory(pid: number): { type: string; mb: number }[] {
 
 export const totalMemory = (pid: number): number => processMemory(pid).reduce((sum, { mb }) => sum + mb, 0)
 
-/** Samples the total memory until the returned function is called, which gives the highest figure. */
-export function watchPeak(pid: number): () => number {
-  let peak = 0
-  const sample = (): number => (peak = Math.max(peak, totalMemory(pid)))
+/** The most MB of all the browser's processes, of the page's and of the sandbox's. Each may have its own moment. */
+export interface Peaks {
+  browser: number
+  page: number
+  sandbox: number
+}
+
+/**
+ * Samples the memory until the returned function is called. `pagePid`: the page's process, if it is known. All of a
+ * page's sandboxes share a process, which is the largest of the other renderers.
+ */
+export function watchPeak(pid: number, pagePid?: number): () => Peaks {
+  const peaks = { browser: 0, page: 0, sandbox: 0 }
+  const sample = (): Peaks => {
+    const processes = processMemory(pid)
+    peaks.browser = Math.max(
+      peaks.browser,
+      processes.reduce((sum, { mb }) => sum + mb, 0),
+    )
+    for (const { id, type, mb } of processes) {
+      const part = id === pagePid ? 'page' : 'sandbox'
+      if (type === 'renderer') peaks[part] = Math.max(peaks[part], mb)
+    }
+    return peaks
+  }
   const timer = setInterval(sample, EVERY).unref()
   return () => {
     clearInterval(timer)

@@ -2,7 +2,6 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { BrowserContext, Page } from 'playwright-core'
-import { SPARE_DELAY_MS } from '../../src/runtime/client/engine-pool.ts'
 import { launchWithProfile } from './launch.ts'
 import { serveSite } from './site.ts'
 import type { Ours } from './entry.ts'
@@ -49,8 +48,6 @@ export const peerFirstAnswer = (page: Page): Promise<number> =>
  * The engine makes further interpreters while it is idle, and does not report when it is done. So wait this long (ms).
  */
 export const SETTLE_MS = 4000
-/** The same after a first run, which also makes a spare engine. */
-export const SPARE_MS = SPARE_DELAY_MS + SETTLE_MS
 
 export async function warmed(page: Page, settleMs: number): Promise<Page> {
   await page.evaluate(() => (globalThis as unknown as { ours: Ours }).ours.warm())

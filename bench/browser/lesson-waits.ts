@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BareTab } from './bare-tab.ts'
 import { waitUntilIdle } from './browser-load.ts'
-import { watchPeak } from './browser-memory.ts'
+import { watchPeak, type Peaks } from './browser-memory.ts'
 import { focusEditor, open, run, solve, typeLine, type Helpers } from './take-lesson.ts'
 
 declare const bench: Helpers
@@ -16,15 +16,17 @@ export interface LessonWaits {
   step?: number
   pausedStep?: number
   verdict: number
-  /** MB of all the browser's processes. */
-  peak: number
+  /** The longest that the lab's clock stood still during the whole Check; missing if the lab lent its interpreters. */
+  labStall?: number
+  engines: number
+  peaks: Peaks
   /** The sandbox's files that the tab had requested by the end of the first check. */
   downloads: string[]
 }
 
 /** Solves a lesson, and then times its checks after further edits. All of them have to pass. */
-export async function measureWaits(tab: BareTab, id: string, pauseMs: number): Promise<LessonWaits> {
-  const stopWatching = watchPeak(tab.pid)
+export async function measureWaits(tab: BareTab, pagePid: number, id: string, pauseMs: number): Promise<LessonWaits> {
+  const stopWatching = watchPeak(tab.pid, pagePid)
   const begun = performance.now()
   await tab.evaluate(open, id)
   const edited = await tab.evaluate(solve)
@@ -51,7 +53,9 @@ export async function measureWaits(tab: BareTab, id: string, pauseMs: number): P
     firstResult: (step ?? whole).first,
     ...(step && paused && { step: step.firstSeed, pausedStep: paused.firstSeed }),
     verdict: whole.all,
-    peak: stopWatching(),
+    ...(whole.stall !== null && { labStall: whole.stall }),
+    engines: await tab.evaluate(() => document.querySelectorAll('iframe[title=sandbox]').length),
+    peaks: stopWatching(),
     downloads,
   }
 }
@@ -80,11 +84,12 @@ interface Times {
   first: number
   firstSeed: number
   all: number
+  stall: number | null
   downloads: string[]
 }
 
 async function check(step: string | null): Promise<Times> {
-  const { checks, lesson } = bench.stores()!
+  const { checks, lesson, run: lab } = bench.stores()!
   const button = await bench.until(() =>
     step === null
       ? bench.button(/^Check$/)
@@ -94,6 +99,12 @@ async function check(step: string | null): Promise<Times> {
   )
   const begun = performance.now()
   const times = { first: 0, firstSeed: 0, all: 0 }
+  const ticks = [begun]
+  let hasRun = lab.getState().status === 'running'
+  const unwatch = lab.subscribe(({ clock, status }, before) => {
+    hasRun &&= status === 'running' && !clock.isLent
+    if (clock.now !== before.clock.now) ticks.push(performance.now())
+  })
   await new Promise<void>((resolve) => {
     let onFirstSeed = 0
     const unsubscribe = checks.subscribe(({ status, results, planned }, before) => {
@@ -108,10 +119,12 @@ async function check(step: string | null): Promise<Times> {
     })
     button.click()
   })
+  unwatch()
+  const stall = hasRun ? Math.max(...ticks.map((at, i) => (ticks[i + 1] ?? performance.now()) - at)) / 1000 : null
   const { status, failure, results } = checks.getState()
   const failed = results.find(({ outcome }) => outcome !== 'passed' && outcome !== 'skipped')
   if (status !== 'done' || failed)
     throw new Error(`the solution of ${lesson.id} fails: ${failed?.explanation ?? failure?.detail ?? status}`)
   const requests = performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)
-  return { ...times, downloads: [...new Set(requests.filter((path) => path.includes('/sandbox/')))] }
+  return { ...times, stall, downloads: [...new Set(requests.filter((path) => path.includes('/sandbox/')))] }
 }

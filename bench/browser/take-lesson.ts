@@ -9,6 +9,7 @@ import { processMemory, totalMemory, watchPeak } from './browser-memory.ts'
 /** Where lessons are taken. `site`: the folder of another build, such as that of an earlier release. */
 export interface Device {
   gigabytes: number
+  cores?: number
   site?: string
 }
 
@@ -43,11 +44,11 @@ declare const bench: Helpers
 
 /** Runs `work` with a new profile, in a tab that shows the progress page. */
 export async function withDevice<T>(
-  { gigabytes, site = DIST }: Device,
+  { gigabytes, cores, site = DIST }: Device,
   work: (tab: BareTab) => Promise<T>,
 ): Promise<T> {
   const server = await serve({ root: site, port: 0 })
-  const tab = await BareTab.open(gigabytes)
+  const tab = await BareTab.open(gigabytes, cores)
   try {
     await tab.goto(`${server.url}#/progress`)
     await tab.evaluate(install)
@@ -79,7 +80,7 @@ export async function takeLesson(tab: BareTab, id: string, pace: Pace): Promise<
   await tab.evaluate(run)
   await sleep(pace.pauseMs)
   const times = await tab.evaluate(check)
-  const peak = stopWatching()
+  const peak = stopWatching().browser
   await sleep(pace.verdictMs)
   const taken = { id, afterCheck: totalMemory(tab.pid), peak, ...times }
   const largest = processMemory(tab.pid).slice(0, 4)

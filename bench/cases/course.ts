@@ -14,7 +14,7 @@ export const bench: Bench<{ only: string[]; edited: string }> = {
   against: 'the same command before that, with --no-cache',
   unit: 's',
   better: 'less',
-  budget: { text: '1.5 GB a sandbox', met: (line) => Number(line['sandbox_mb']) <= 1500 },
+  budget: { text: '1.2 GB a sandbox', met: (line) => Number(line['sandbox_mb']) <= 1200 },
   rounds: 1,
   full: { only: [], edited: 'lessons/04-resilience/01-timeouts' },
   short: { only: [FIRST], edited: FIRST },

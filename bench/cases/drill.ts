@@ -68,9 +68,9 @@ async function withEditorInUse(
   inUseMs: number,
 ): Promise<Record<string, number>> {
   const page = context.pages()[0]!
-  // Until then, the editor would not notice the pointer.
+  // Until then, the editor would not notice the click.
   await editorReady(page)
-  await page.getByTestId('editor').hover()
+  await page.getByTestId('editor').click()
   await page.locator('[data-python="ready"]').waitFor()
   await page.waitForTimeout(settleMs)
   await page.mouse.move(0, 0)

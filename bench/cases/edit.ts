@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { CACHE } from '../../src/node/system/paths.ts'
-import { openBed, ourEdits, SETTLE_MS, SPARE_MS, warmed } from '../browser/chromium.ts'
+import { openBed, ourEdits, SETTLE_MS, warmed } from '../browser/chromium.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'
 import { byTurns } from '../kit/rounds.ts'
@@ -10,7 +10,7 @@ import { untilAnswer } from '../peers/http.ts'
 import { benchPython } from '../peers/python.ts'
 import { freePort, startUvicorn } from '../peers/uvicorn.ts'
 
-export const bench: Bench<{ settleMs: number; spareMs: number }> = {
+export const bench: Bench<{ settleMs: number }> = {
   name: 'edit',
   measures: 'Chromium: from an edit of a running service to the first response that shows it',
   against: 'uvicorn --reload on CPython, the same file',
@@ -18,8 +18,8 @@ export const bench: Bench<{ settleMs: number; spareMs: number }> = {
   better: 'less',
   budget: times(20),
   rounds: 7,
-  full: { settleMs: SETTLE_MS, spareMs: SPARE_MS },
-  short: { settleMs: 0, spareMs: 0 },
+  full: { settleMs: SETTLE_MS },
+  short: { settleMs: 0 },
   browser: true,
   startsPeer: true,
   async measure(plan) {
@@ -27,7 +27,6 @@ export const bench: Bench<{ settleMs: number; spareMs: number }> = {
     const bed = await openBed()
     const page = await warmed(await bed.open('ours'), plan.settleMs)
     await ourEdits(page, 1)
-    await page.waitForTimeout(plan.spareMs)
     const folder = path.join(CACHE, 'bench', 'edit')
     const file = path.join(folder, 'main.py')
     fs.mkdirSync(folder, { recursive: true })

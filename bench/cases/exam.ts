@@ -70,7 +70,7 @@ export const bench: Bench<{ minutes: number; checkpointAge: Ns }> = {
           lab_s: rounded(usage.sandbox.seconds),
           page_s: rounded(usage.page.seconds),
           tab_mb: rounded(usage.sandbox.mb + usage.page.mb),
-          peak_mb: rounded(peak()),
+          peak_mb: rounded(peak().browser),
           stored_mb: rounded(stored.bytes / 1e6),
           points,
         },

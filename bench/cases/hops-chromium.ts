@@ -1,11 +1,11 @@
-import { openBed, ourHops, SETTLE_MS, SPARE_MS, warmed } from '../browser/chromium.ts'
+import { openBed, ourHops, SETTLE_MS, warmed } from '../browser/chromium.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { byTurns } from '../kit/rounds.ts'
 import { REQUESTS, REQUESTS_AT_ONCE } from '../labs/hops.ts'
 import { startHopsPeer } from '../peers/hops.ts'
 import { benchPython } from '../peers/python.ts'
 
-export const bench: Bench<{ requests: number; settleMs: number; spareMs: number }> = {
+export const bench: Bench<{ requests: number; settleMs: number }> = {
   name: 'hops-chromium',
   measures:
     'HTTP hops per second through orders -> payments in Chromium, 100 requests in flight (log, decoding and all)',
@@ -16,17 +16,16 @@ export const bench: Bench<{ requests: number; settleMs: number; spareMs: number 
   // The peer has two cores, and its busier process does two thirds of the work. So this is a match per core.
   budget: times(0.67),
   rounds: 5,
-  full: { requests: REQUESTS, settleMs: SETTLE_MS, spareMs: SPARE_MS },
-  short: { requests: REQUESTS_AT_ONCE, settleMs: 0, spareMs: 0 },
+  full: { requests: REQUESTS, settleMs: SETTLE_MS },
+  short: { requests: REQUESTS_AT_ONCE, settleMs: 0 },
   browser: true,
   startsPeer: true,
   async measure(plan) {
     const python = plan.withPeer ? await benchPython() : undefined
     const bed = await openBed()
     const page = await warmed(await bed.open('ours'), plan.settleMs)
-    // The first run also starts the spare engine. After that, the page is idle.
+    // The first run warms the engine up.
     await ourHops(page, 100)
-    await page.waitForTimeout(plan.spareMs)
     const peer = python && (await startHopsPeer(python))
     try {
       const found = await byTurns(

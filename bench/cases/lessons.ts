@@ -16,22 +16,30 @@ const WAITS = {
   verdict: 'verdict',
   lab_start: 'labStart',
   first_check: 'firstCheck',
+  lab_stall: 'labStall',
 } as const
 
 const GOALS = {
   first_result_s: 0.5,
   first_result_p90_s: 1.5,
-  step_s: 1,
-  step_p90_s: 3,
+  step_s: 0.8,
+  step_p90_s: 2.5,
   paused_step_s: 0.1,
   paused_step_p90_s: 0.5,
-  verdict_s: 4,
-  verdict_p90_s: 12,
-  project_5_s: 60,
+  verdict_s: 3,
+  verdict_p90_s: 8,
+  lab_start_s: 2,
+  project_5_s: 40,
   project_6_s: 60,
-  peak_mb: 2000,
+  peak_mb: 1650,
+  median_peak_mb: 1250,
   download_mb: 20,
 }
+
+/** What a usual laptop reports. The number of cores limits the number of sandboxes. */
+const CORES = 4
+
+const PEAKS = { peak_mb: 'browser', page_peak_mb: 'page', sandbox_peak_mb: 'sandbox' } as const
 
 interface Sizes extends Device {
   /** A regular expression for the ids of the lessons to take. */
@@ -57,21 +65,23 @@ export const bench: Bench<Sizes> = {
   unit: 's',
   better: 'less',
   budget: {
-    text: 'first result 0.5 s (nine in ten 1.5 s), step 1 (3), after a pause 0.1 (0.5), verdict 4 (12); projects 60 s; 2,000 MB; download 20 MB',
+    text: 'first result 0.5 s (nine in ten 1.5 s), step 0.8 (2.5), after a pause 0.1 (0.5), verdict 3 (8), lab start 2; Project 5 40 s, Project 6 60 s; 1,650 MB (median 1,250); download 20 MB',
     met: (line) => Object.entries(GOALS).every(([name, most]) => Number(line[name]) <= most),
   },
   rounds: 1,
-  full: { gigabytes: 8, only: '', pauseMs: 5000 },
-  short: { gigabytes: 8, only: '01-first-endpoint', pauseMs: 0 },
+  full: { gigabytes: 8, cores: CORES, only: '', pauseMs: 5000 },
+  short: { gigabytes: 8, cores: CORES, only: '01-first-endpoint', pauseMs: 0 },
   browser: true,
   forHosts: true,
   async measure(plan) {
     const taken: LessonWaits[] = []
-    await withDevice(plan, async (tab) => {
+    const cores = await withDevice(plan, async (tab) => {
+      const pagePid = await tab.findPageProcess()
       for (const id of lessonsMatching(plan.only)) {
-        taken.push(await measureWaits(tab, id, plan.pauseMs))
+        taken.push(await measureWaits(tab, pagePid, id, plan.pauseMs))
         process.stderr.write(`  ${id}: ${describe(taken.at(-1)!)}\n`)
       }
+      return tab.evaluate(() => navigator.hardwareConcurrency)
     })
     const sizes = taken[0]!.downloads.map((file) => fs.statSync(path.join(plan.site ?? DIST, file)).size)
     const projects = Object.entries(PROJECTS).flatMap(([name, project]) =>
@@ -82,10 +92,11 @@ export const bench: Bench<Sizes> = {
       peer: [],
       extra: {
         gigabytes: plan.gigabytes,
+        cores,
         lessons: taken.length,
         ...summarise(taken),
         ...Object.fromEntries(projects),
-        peak_mb: rounded(Math.max(...taken.map(({ peak }) => peak))),
+        ...summarisePeaks(taken),
         download_mb: rounded(sizes.reduce((sum, size) => sum + size, 0) / 1e6),
       },
     }
@@ -103,7 +114,15 @@ function summarise(taken: LessonWaits[]): Record<string, number> {
   return figures
 }
 
+function summarisePeaks(taken: LessonWaits[]): Record<string, number> {
+  const figures: Record<string, number> = {}
+  for (const [name, part] of Object.entries(PEAKS))
+    figures[name] = rounded(Math.max(...taken.map(({ peaks }) => peaks[part])))
+  return { ...figures, median_peak_mb: rounded(median(taken.map(({ peaks }) => peaks.browser))) }
+}
+
 function describe(waits: LessonWaits): string {
   const times = Object.entries(WAITS).map(([name, field]) => `${name} ${waits[field]?.toFixed(2) ?? 'none'}`)
-  return `${times.join(', ')}, peak ${waits.peak.toFixed(0)} MB`
+  const peaks = Object.entries(PEAKS).map(([name, part]) => `${name} ${waits.peaks[part].toFixed(0)}`)
+  return [...times, ...peaks, `engines ${waits.engines}`].join(', ')
 }

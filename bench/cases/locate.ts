@@ -17,7 +17,7 @@ interface Sizes extends Device {
 
 export const bench: Bench<Sizes> = {
   name: 'locate',
-  measures: 'in Chromium, from the verdict on a wrong solution to the function in which it is wrong',
+  measures: 'in Chromium, from the verdict on a mutant to the function in which it is wrong',
   against: 'the verdict itself',
   unit: 's',
   better: 'less',

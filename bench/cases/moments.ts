@@ -1,5 +1,6 @@
 import type { TimedCommand } from '../../src/contract/commands.ts'
 import type { RunRequest } from '../../src/contract/run.ts'
+import { MemoryBudget } from '../../src/process/memory-budget.ts'
 import { TimeTravel } from '../../src/runtime/engine/time-travel.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { get, runRequest } from '../../tests/runtime/labs.ts'
@@ -84,10 +85,13 @@ function lab(seconds: number): RunRequest {
   return runRequest(files, { commands })
 }
 
+/** The bytes that the budget of an 8 GB device leaves for the checkpoints of this lab. */
+const ROOM = 400e6
+
 /** Runs the lab as if somebody watched in real time, but skips the time in which the lab would be idle. */
 async function watch(world: World, seconds: number): Promise<{ travel: TimeTravel; hash: string; share: number }> {
   let rested = 0
-  const travel = new TimeTravel(world, () => now() + rested)
+  const travel = new TimeTravel(world, () => now() + rested, new MemoryBudget(ROOM))
   let kept = 0
   travel.begin()
   await world.boot()

@@ -7,11 +7,12 @@ import type { State } from './state.ts'
 export interface Checkpoint {
   state: State
   log: LogMark
-  processes: ({ handle: Process; spec: ProcessSpec; image: unknown } | null)[]
+  /** `owners`: the processes that can go back to the image. The set is weak, or an ended one would keep its interpreter. */
+  processes: ({ owners: WeakSet<Process>; spec: ProcessSpec; image: unknown } | null)[]
 }
 
 /** Returns null if a process cannot be checkpointed. `earlier`: see Process.checkpoint. */
-export function takeCheckpoint(k: Kernel, earlier?: Checkpoint | null): Checkpoint | null {
+export function takeCheckpoint(k: Kernel, earlier?: Checkpoint): Checkpoint | null {
   if (k.handles.some((handle) => handle?.hasCheckpoint?.() === false)) return null
   const processes: Checkpoint['processes'] = []
   for (const [p, handle] of k.handles.entries()) {
@@ -19,9 +20,9 @@ export function takeCheckpoint(k: Kernel, earlier?: Checkpoint | null): Checkpoi
       processes.push(null)
       continue
     }
-    const image = handle.checkpoint(earlier === undefined ? undefined : (earlier?.processes[p]?.image ?? null))
+    const image = handle.checkpoint(earlier?.processes[p]?.image)
     if (image === null) return null
-    processes.push({ handle, spec: processAt(k, p).spec, image })
+    processes.push({ owners: new WeakSet([handle]), spec: processAt(k, p).spec, image })
   }
   return { state: copyOf(k.state), log: k.log.mark(), processes }
 }
@@ -39,7 +40,7 @@ export function restoreCheckpoint(k: Kernel, checkpoint: Checkpoint, seed: numbe
   for (const handle of k.handles.splice(checkpoint.processes.length)) handle?.kill()
   checkpoint.processes.forEach((saved, p) => {
     const current = k.handles[p] ?? null
-    if (saved && current === saved.handle && current.takesBack?.(saved.image) !== false) {
+    if (current && saved?.owners.has(current) && current.takesBack?.(saved.image) !== false) {
       current.restore(saved.image)
       return
     }
@@ -51,7 +52,7 @@ export function restoreCheckpoint(k: Kernel, checkpoint: Checkpoint, seed: numbe
       handle.restore(saved.image)
       k.handles[p] = handle
       // From now on this process belongs to the checkpoint, so the next return is an ordinary restore.
-      saved.handle = handle
+      saved.owners.add(handle)
     }
     if (made instanceof Promise) waits.push(made.then(put))
     else put(made)

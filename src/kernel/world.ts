@@ -217,6 +217,11 @@ export class World {
     return [...this.#k.state.recorded]
   }
 
+  /** The recorded commands whose moments have not come yet. */
+  stillToReplay(): TimedCommand[] {
+    return this.#recording.slice(this.#k.state.replayed)
+  }
+
   /** Drops the events that the log has so far but keeps their hash. For a run whose log is read as it grows. */
   forget(): void {
     this.log.letGo(this.#k.state.watched)
@@ -226,7 +231,7 @@ export class World {
    * Takes a checkpoint. One taken before `boot` holds the very beginning of the run: restore it, then boot again.
    * `earlier`: see Process.checkpoint.
    */
-  checkpoint(earlier?: Checkpoint | null): Checkpoint | null {
+  checkpoint(earlier?: Checkpoint): Checkpoint | null {
     return this.#busy ? null : takeCheckpoint(this.#k, earlier)
   }
 
@@ -258,6 +263,11 @@ export class World {
   /** Releases the resources of all processes. Nothing runs in this world afterwards. */
   dispose(): void {
     this.end('disposed', 'the world was let go')
+    this.releaseProcesses()
+  }
+
+  /** Nothing can run afterwards, until a checkpoint is restored. */
+  releaseProcesses(): void {
     this.#k.handles.forEach((handle, p) => {
       handle?.kill()
       this.#k.handles[p] = null

@@ -1,6 +1,5 @@
 /** What a browser reveals about its device. Unknown values are undefined. */
 export interface Device {
-  hardwareConcurrency?: number
   /** In GB, rounded. Only in Chromium. */
   deviceMemory?: number
   userAgent: string
@@ -20,6 +19,8 @@ const isMobile = (device: Device): boolean => /Android|iPhone|Mobile/.test(devic
 
 /** [K30] Whether a device needs the frugal settings. One that does not report its memory may have little. */
 export const hasLittleMemory = (device: Device): boolean => (device.deviceMemory ?? 0) <= LITTLE || isMobile(device)
+
+export const hasMuchMemory = ({ deviceMemory = 0 }: Device): boolean => deviceMemory > 8
 
 /** Whether this is a computer that does not report its memory. */
 export const isMemoryUnknown = (device: Device): boolean => device.deviceMemory === undefined && !isMobile(device)

@@ -1,8 +1,8 @@
-/** Returns undefined if the text is not JSON. */
-export function parseJson(text: string): unknown {
+/** Returns `otherwise` if the text is not JSON. */
+export function parseJson(text: string, otherwise?: unknown): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    return undefined
+    return otherwise
   }
 }

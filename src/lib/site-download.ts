@@ -64,8 +64,13 @@ const SLICE = 1024 * 1024
 
 async function sha256Of(content: Blob): Promise<Uint8Array> {
   // A page that is served over plain HTTP has no crypto.subtle.
-  if (crypto.subtle !== undefined)
-    return new Uint8Array(await crypto.subtle.digest('SHA-256', await content.arrayBuffer()))
+  if (crypto.subtle !== undefined) {
+    const bytes = await content.arrayBuffer()
+    const digest = crypto.subtle.digest('SHA-256', bytes)
+    // `digest` has its own copy. This frees ours at once, and not at the next garbage collection.
+    bytes.transfer?.(0)
+    return new Uint8Array(await digest)
+  }
   const hash = sha256.create()
   for (let at = 0; at < content.size; at += SLICE)
     hash.update(new Uint8Array(await content.slice(at, at + SLICE).arrayBuffer()))

@@ -12,6 +12,9 @@ export interface SiteFile {
   leftOut?: string
 }
 
+/** The browser's cache for the sandbox and other files that are too large to store before they are requested. */
+export const LAB_CACHE_NAME = 'faultline-labs'
+
 /** The manifest of the editor's folder. The first archive has the libraries; any others add to site-packages. */
 export interface EditorManifest {
   files: SiteFile[]

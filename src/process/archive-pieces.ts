@@ -4,6 +4,25 @@ import type { SiteFile } from '../lib/site-file.ts'
 export interface Archive {
   length: number
   subarray(from: number, to: number): Uint8Array
+  /** Only if `subarray` has to make a copy: fills `target` with the bytes from an offset on. */
+  copyTo?(this: void, target: Uint8Array, from: number): void
+}
+
+/** An archive whose `size` bytes are not in one array. */
+export const scatteredArchive = (size: number, copyTo: NonNullable<Archive['copyTo']>): Archive => ({
+  length: size,
+  copyTo,
+  subarray(from, to) {
+    const bytes = new Uint8Array(Math.max(0, Math.min(to, size) - from))
+    copyTo(bytes, from)
+    return bytes
+  },
+})
+
+/** Python reads 128 kB for each module that it imports, so copies in between would be gigabytes of garbage in a Check. */
+export function copyFromArchive(archive: Archive, target: Uint8Array, from: number): void {
+  if (archive.copyTo) archive.copyTo(target, from)
+  else target.set(archive.subarray(from, from + target.length))
 }
 
 /** The archives that a site may split by package. */
@@ -73,19 +92,15 @@ export class ArchivePieces {
 
   /** Only what `countReadable` allows may be read from it. */
   open(name: SplitArchive): Archive {
-    return {
-      // Emscripten's mmap copies an array itself if it needs all of it. With this length, it always asks for a part.
-      length: Infinity,
-      subarray: (from, to) => {
-        const ranges = this.#overlapping(name, from, to)
-        const bytes = new Uint8Array(Math.max(0, Math.min(to, ranges.at(-1)?.to ?? 0) - from))
-        for (const { from: start, to: end, piece, offset } of ranges) {
-          const [first, last] = [Math.max(from, start), Math.min(to, end)]
-          bytes.set(piece.bytes!.subarray(offset + first - start, offset + last - start), first - from)
-        }
-        return bytes
-      },
-    }
+    const archive = scatteredArchive(this.#ranges.get(name)!.at(-1)!.to, (target, from) => {
+      const to = from + target.length
+      for (const { from: start, to: end, piece, offset } of this.#overlapping(name, from, to)) {
+        const [first, last] = [Math.max(from, start), Math.min(to, end)]
+        copyFromArchive(piece.bytes!, target.subarray(first - from, last - from), offset + first - start)
+      }
+    })
+    // Emscripten's mmap copies an array itself if it needs all of it. With this length, it always asks for a part.
+    return { ...archive, length: Infinity }
   }
 
   /**

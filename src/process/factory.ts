@@ -4,6 +4,7 @@ import { ContainerProcess } from './container/container-process.ts'
 import type { PersistedFiles } from './filesystem.ts'
 import { mayFork, ProcessTree } from './fork/process-tree.ts'
 import { ImportImages } from './import-images.ts'
+import { drawUptime } from './uptime.ts'
 import { ReplayingProcess } from './replay-on-missing-files.ts'
 import type { Platform } from './virtual-clocks.ts'
 import type { MachinePool } from './pool.ts'
@@ -32,6 +33,15 @@ export function createProcessFactory(pool: MachinePool, platform: Platform, opti
     inference: pool.inference,
     create: (spec) => (needsContainer(spec) ? new ContainerProcess(spec, program) : program(spec)),
   }
+}
+
+/**
+ * [G150] Everything that this folder concludes from the text of a program's Python files, without the program reading
+ * them. Returns null for a shell or a program that forks, whose steps do not tell what they read.
+ */
+export function describeStart(pool: MachinePool, spec: ProcessSpec): string | null {
+  if (needsContainer(spec) || mayFork(spec)) return null
+  return JSON.stringify([ImportImages.of(pool).describeChoice(spec), drawUptime(spec)])
 }
 
 /** Most services are one Python program, and nothing else ever runs beside it. */

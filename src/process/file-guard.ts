@@ -19,7 +19,7 @@ interface Program {
 /**
  * Checks a program's access to its files. It wraps the operations that all nodes of the memory file system share, so it
  * sees every access, also through symbolic links, open descriptors and mapped pages. It refuses writes to read-only
- * files, and records which files have changed.
+ * files, and records which files have changed, and which Python files have been read.
  */
 export class FileGuard {
   /** How many more bytes may be written. Beyond that, a write fails as on a full disk. */
@@ -30,6 +30,7 @@ export class FileGuard {
   #program: Program | null = null
   readonly #written = new Set<FsNode>()
   readonly #gone = new Set<string>()
+  readonly #read = new Set<string>()
   readonly #FS: EmscriptenModule['FS']
 
   constructor({ FS }: EmscriptenModule, anyFile: string) {
@@ -40,6 +41,7 @@ export class FileGuard {
     for (const operations of [folder, file.node_ops]) this.#guardAttributes(operations)
     this.#guardContents(file.stream_ops)
     this.#guardCalls()
+    this.#watchReading(file)
     walk(FS, FS.lookupPath('/').node, (_path, { mode, contents }) => {
       if (FS.isDir(mode)) Object.setPrototypeOf(contents, null)
     })
@@ -49,6 +51,7 @@ export class FileGuard {
   watch(readOnly: readonly string[], onSync: () => void): void {
     this.#written.clear()
     this.#gone.clear()
+    this.#read.clear()
     this.#program = {
       readOnly: new Set([...SHARED_FOLDERS, ...readOnly].map((path) => this.#FS.lookupPath(path).node)),
       onSync,
@@ -79,6 +82,13 @@ export class FileGuard {
     return [...paths]
   }
 
+  /** [G150] Returns the paths of the Python files whose content or size may have mattered since the last call. */
+  takeRead(): string[] {
+    const paths = [...this.#read]
+    this.#read.clear()
+    return paths
+  }
+
   #refuseReadOnly(node: FsNode): void {
     const readOnly = this.#program?.readOnly
     if (readOnly === undefined) return
@@ -106,7 +116,21 @@ export class FileGuard {
     if (this.#program) this.#written.add(node)
   }
   #noteGone(path: string): void {
-    if (this.#program) this.#gone.add(path)
+    if (!this.#program) return
+    this.#gone.add(path)
+    if (path.endsWith('.py')) this.#read.add(path)
+  }
+  #noteRead(node: FsNode): void {
+    if (this.#program && node.name.endsWith('.py')) this.#read.add(buildNodePath(node))
+  }
+
+  #watchReading({ node_ops: operations, stream_ops: streams }: FsNode): void {
+    const { getattr } = operations
+    operations.getattr = (node) => {
+      this.#noteRead(node)
+      return getattr(node)
+    }
+    streams.open = ({ node }) => this.#noteRead(node)
   }
 
   #guardFolders(operations: FsNode['node_ops']): void {
@@ -147,6 +171,7 @@ export class FileGuard {
     const { setattr } = operations
     operations.setattr = (node, attributes) => {
       this.#refuseReadOnly(node)
+      this.#noteRead(node)
       setattr(node, attributes)
       if (attributes.size !== undefined) this.#note(node)
     }

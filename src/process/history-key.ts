@@ -18,7 +18,11 @@ export const specKey = ({ packages = {}, entropy: _entropy, ...spec }: ProcessSp
 
 /** A key for the inputs of one step. */
 export const historyKey = (now: Ns, inputs: ProcessInput[], clock?: Clock): string =>
-  `${now} ${clock?.wall ?? ''} ${textOf(inputs)}`
+  [now, clock?.wall ?? '', ...inputs.map(inputKey)].join(' ')
+
+/** Most inputs are data. JSON would take longer for them, and six characters for many a byte of a binary protocol. */
+const inputKey = (input: ProcessInput): string =>
+  input.kind === 'data' ? `${input.fd}:${input.bytes.length}:${decoder.decode(input.bytes)}` : textOf(input)
 
 /** The approximate size of a cached step in bytes. */
 export function estimateStepBytes(key: string, { outputs }: StepResult): number {

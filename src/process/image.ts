@@ -188,14 +188,16 @@ export interface FsNode {
     ): number
     msync(stream: FsStream, buffer: Uint8Array, offset: number, length: number, flags: number): number
     fsync?(stream: FsStream): number
+    open?(stream: FsStream): void
   }
-  /** Folders have all of these operations, files only the last. */
+  /** Folders have all of these operations, files only the last two. */
   node_ops: {
     mknod(parent: FsNode, name: string, mode: number, device: number): FsNode
     symlink(parent: FsNode, name: string, target: string): FsNode
     rename(node: FsNode, folder: FsNode, name: string): void
     unlink(parent: FsNode, name: string): void
     rmdir(parent: FsNode, name: string): void
+    getattr(node: FsNode): unknown
     setattr(node: FsNode, attributes: { size?: number }): void
   }
   link?: string

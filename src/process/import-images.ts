@@ -3,6 +3,7 @@ import { CODE_FILE, type ProcessSpec } from '../contract/process.ts'
 import { mayFork } from './fork/process-tree.ts'
 import type { Machine } from './machine.ts'
 import { makeImportImage, type ImportImage, type ImportRequest } from './make-import-image.ts'
+import type { Cache } from './memory-budget.ts'
 import type { MachinePool } from './pool.ts'
 import { chooseMemoryImage, type Preloaded } from './preloaded.ts'
 import { getTopLevelName, listSources } from './program-sources.ts'
@@ -16,13 +17,27 @@ const USUAL_VARIABLES = ['HOME', 'LANG']
  * for the first program with a set of imports. That program starts from the image too, so nothing depends on which
  * came first.
  */
-export class ImportImages {
+export class ImportImages implements Cache {
   readonly #pool: MachinePool
   /** The most recently used is last. */
   readonly #images = new Map<string, ImportImage>()
+  /** The variables that any image so far has read. */
+  readonly #variables = new Set<string>()
+  #bytes = 0
 
   private constructor(pool: MachinePool) {
     this.#pool = pool
+    pool.budget.add(this, 'images')
+  }
+
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  /** The latest image stays, because its program is about to start. */
+  dropOne(): boolean {
+    const [oldest, ...others] = this.#images.keys()
+    return others.length > 0 && this.#drop(oldest!)
   }
 
   /** All factories of a pool share its images. */
@@ -36,6 +51,11 @@ export class ImportImages {
     const base = chooseMemoryImage(spec)
     const request = this.#pool.snapshot && buildImportRequest(spec)
     return request ? this.#takeFor(spec, base, request) : this.#pool.takeWith(base)
+  }
+
+  /** Everything in a program's files that decides its machine, if one with the same imports has been started. */
+  describeChoice(spec: ProcessSpec): unknown {
+    return [chooseMemoryImage(spec), findSlowImports(spec), findMentioned(spec, [...this.#variables])]
   }
 
   #takeFor(spec: ProcessSpec, base: Preloaded, request: ImportRequest): Machine | Promise<Machine> {
@@ -91,15 +111,17 @@ export class ImportImages {
 
   #keep(key: string, image: ImportImage): ImportImage {
     if (image === UNAVAILABLE) return image
-    this.#images.delete(key)
-    let bytes = [image, ...this.#images.values()].reduce((sum, one) => sum + sizeOf(one), 0)
-    for (const [oldest, unused] of this.#images) {
-      if (bytes <= this.#pool.importBytes) break
-      bytes -= sizeOf(unused)
-      this.#images.delete(oldest)
-    }
+    for (const name of image.variables) this.#variables.add(name)
+    this.#drop(key)
     this.#images.set(key, image)
+    this.#bytes += sizeOf(image)
+    this.#pool.budget.makeRoom('images')
     return image
+  }
+
+  #drop(key: string): boolean {
+    this.#bytes -= sizeOf(this.#images.get(key) ?? UNAVAILABLE)
+    return this.#images.delete(key)
   }
 }
 
@@ -137,5 +159,10 @@ const pickVariables = ({ env }: ProcessSpec, names: readonly string[]): Record<s
 function mayInterfere(spec: ProcessSpec, { variables, modules }: ImportImage): boolean {
   const own = listShadowingNames(listSources(spec))
   if (modules.some((name) => own.has(name))) return true
-  return listSources(spec, CODE_FILE).some(([, text]) => variables.some((name) => text.includes(name)))
+  return findMentioned(spec, variables).length > 0
+}
+
+function findMentioned(spec: ProcessSpec, variables: readonly string[]): string[] {
+  const sources = listSources(spec, CODE_FILE)
+  return variables.filter((name) => sources.some(([, text]) => text.includes(name)))
 }

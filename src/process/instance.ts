@@ -1,7 +1,7 @@
 import { FileGuard } from './file-guard.ts'
 import { watchLocks, type LockHook } from './fork/record-locks.ts'
 import { Heap } from './memory-limit.ts'
-import type { ArchivePieces, Archive, SplitArchive } from './archive-pieces.ts'
+import { copyFromArchive, type ArchivePieces, type Archive, type SplitArchive } from './archive-pieces.ts'
 import {
   FAULTLINE_ZIP,
   NATIVE_ROOT,
@@ -296,7 +296,7 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   return instance
 }
 
-/** Reading a piece of an archive fails until it has arrived. */
+/** Reads the pieces of archives straight into the interpreter's memory. That fails until a piece has arrived. */
 function watchPieces(instance: Instance, pieces: ArchivePieces): void {
   const { FS } = instance.module
   const EIO = 29
@@ -307,11 +307,17 @@ function watchPieces(instance: Instance, pieces: ArchivePieces): void {
   ])
   const { read } = site.stream_ops
   site.stream_ops.read = (stream, buffer, offset, length, position) => {
-    const name = pieces.isComplete ? undefined : names.get(stream.node)
-    const readable = name === undefined ? length : pieces.countReadable(name, position, length)
-    if (readable !== null) return read(stream, buffer, offset, readable, position)
-    instance.missed = true
-    throw new FS.ErrnoError(EIO)
+    const name = names.get(stream.node)
+    if (name === undefined) return read(stream, buffer, offset, length, position)
+    const readable = pieces.isComplete ? length : pieces.countReadable(name, position, length)
+    if (readable === null) {
+      instance.missed = true
+      throw new FS.ErrnoError(EIO)
+    }
+    const size = Math.max(0, Math.min(readable, stream.node.usedBytes! - position))
+    const archive = name === 'site.zip' ? instance.image.site : instance.image.stdlib
+    copyFromArchive(archive, new Uint8Array(buffer.buffer, buffer.byteOffset + offset, size), position)
+    return size
   }
 }
 

@@ -31,8 +31,7 @@ export const PAGE = 4096
 export function packSnapshot(snapshot: Uint8Array, tablePlaces: number): Uint8Array {
   const begin = new DataView(snapshot.buffer, snapshot.byteOffset).getUint32(4, true)
   const memory = snapshot.subarray(begin)
-  const runs = runsOf(memory).map((run) => ({ ...run, bytes: memory.subarray(run.begin, run.end) }))
-  return packImage({ size: memory.length, tablePlaces, head: snapshot.subarray(0, begin), runs })
+  return packImage({ size: memory.length, tablePlaces, head: snapshot.subarray(0, begin), runs: runsOf(memory) })
 }
 
 export function packImage({ size, tablePlaces, head, runs }: MemoryImage): Uint8Array {
@@ -118,7 +117,7 @@ export function readSnapshot(packed: Uint8Array): MemoryImage {
  * Writes the image to `heap`. Does not touch pages that are zero in both. Memory beyond `used` is still zero, so it is
  * not read either.
  */
-export function writeMemory(image: MemoryImage, heap: Uint8Array, used = heap.length): void {
+export function writeMemory(image: Pick<MemoryImage, 'runs'>, heap: Uint8Array, used = heap.length): void {
   const isZero = zeroIn(heap)
   const clear = (from: number, to: number): void => eachOther(from, to, isZero, (at) => heap.fill(0, at, at + PAGE))
   let zero = 0
@@ -137,26 +136,6 @@ export function changedPages(
   used?: number,
 ): [offset: number, bytes: Uint8Array][] {
   return changedRuns(image, heap, used).map(({ begin, end }) => [begin, heap.slice(begin, end)])
-}
-
-/**
- * Like `changedPages`, but for single pages by their offset. Pages equal to those in `earlier` are the same objects.
- */
-export function sharedPages(
-  image: MemoryImage | null,
-  heap: Uint8Array,
-  earlier: ReadonlyMap<number, Uint8Array>,
-  used: number,
-): Map<number, Uint8Array> {
-  const pages = new Map<number, Uint8Array>()
-  for (const { begin, end } of changedRuns(image ?? { runs: [] }, heap, used)) {
-    for (let at = begin; at < end; at += PAGE) {
-      const before = earlier.get(at)
-      const isSame = before !== undefined && sameIn(heap.subarray(at, at + PAGE), before)(0, PAGE)
-      pages.set(at, isSame ? before : heap.slice(at, at + PAGE))
-    }
-  }
-  return pages
 }
 
 /** Like `changedPages`, but returns only where they are. */
@@ -179,11 +158,11 @@ interface Pages {
   end: number
 }
 
-/** Runs of pages that are not zero. */
-function runsOf(memory: Uint8Array): Pages[] {
+/** Returns views of the runs of pages that are not zero. */
+export function runsOf(memory: Uint8Array): Run[] {
   const runs: Pages[] = []
   eachOther(0, memory.length, zeroIn(memory), (at) => addPage(runs, at))
-  return runs
+  return runs.map((run) => ({ ...run, bytes: memory.subarray(run.begin, run.end) }))
 }
 
 function addPage(runs: Pages[], at: number): void {
@@ -244,4 +223,5 @@ function zeroIn(bytes: Uint8Array): IsSame {
 const ZEROS = new Uint8Array(BLOCK)
 
 /** Views bytes as words. Memory is a whole number of pages, and the image's bytes are aligned to four. */
-const wordsOf = (bytes: Uint8Array): Int32Array => new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2)
+export const wordsOf = (bytes: Uint8Array): Int32Array =>
+  new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2)

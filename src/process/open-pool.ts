@@ -1,20 +1,14 @@
 import type { SandboxImage } from './image.ts'
 import { installPlatform } from './virtual-clocks.ts'
-import { MachinePool } from './pool.ts'
+import { MachinePool, type PoolOptions } from './pool.ts'
 import { warmUp } from './warm-up.ts'
 import { makeSnapshot } from './make-snapshot.ts'
 
 /** The result: the shipped snapshot fits, the engine needed one of its own, or it works without one. */
 type Fit = 'fits' | 'made' | 'cold'
 
-interface OpenOptions {
-  /** The folder (Node) or URL prefix from which the interpreter's loader reads; see instance.ts. */
-  base: string
+interface OpenOptions extends PoolOptions {
   onColdBoot(): void
-  /** Called again and again while an interpreter works, so that nobody takes the thread for hung. */
-  onWork?: () => void
-  collectGarbage?: () => void
-  importBytes?: number
   /** Whether somebody is waiting for the pool, so that the warm-up should be skipped. Called more than once. */
   hurried?: () => Promise<boolean>
 }
@@ -42,10 +36,10 @@ export async function openPool(image: SandboxImage, options: OpenOptions): Promi
 
 async function provenPool(
   image: SandboxImage,
-  { base, onWork, collectGarbage, importBytes, hurried = async () => false }: OpenOptions,
+  { hurried = async () => false, ...options }: OpenOptions,
 ): Promise<MachinePool | null> {
   try {
-    const pool = new MachinePool(image, { base, onWork, collectGarbage, importBytes })
+    const pool = new MachinePool(image, options)
     // Checked as late as possible, because the user may press Run while the memory is still being loaded.
     const { arriving } = image
     image.arriving = Promise.resolve(arriving).then(async () => {

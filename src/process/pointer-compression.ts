@@ -8,11 +8,13 @@ import { readSnapshot } from './memory-image.ts'
 const REACH = 1024
 const DISTANCES = 0xc300_0000
 
-/** Changes a packed snapshot in place. */
-export function swapNearPointers(snapshot: Uint8Array): void {
+/** Changes a packed snapshot in place: the words that end after its first `from` bytes, and within its first `to`. */
+export function swapNearPointers(snapshot: Uint8Array, from = 0, to = snapshot.length): void {
   for (const { begin, bytes } of readSnapshot(snapshot).runs) {
     const words = new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2)
-    for (let i = 0; i < words.length; i++) {
+    const offset = bytes.byteOffset - snapshot.byteOffset
+    const past = Math.min(words.length, (to - offset) >> 2)
+    for (let i = Math.max(0, (from - offset) >> 2); i < past; i++) {
       const word = words[i]!
       const lowest = Math.max(0, begin + 4 * i - REACH)
       if (word >= lowest && word < lowest + 2 * REACH) words[i] = word - lowest + DISTANCES

@@ -7,6 +7,7 @@ import { captureFiles, restoreFiles } from './filesystem.ts'
 import { createInstance, type Instance } from './instance.ts'
 import type { EntryPoints, Machine } from './machine.ts'
 import { readSnapshot, type MemoryImage } from './memory-image.ts'
+import { isOversized } from './memory-limit.ts'
 import {
   fingerprint,
   makeExtension,
@@ -16,6 +17,7 @@ import {
 } from './snapshot-extension.ts'
 import { SavedMemory } from './saved-memory.ts'
 import { DATABASE_MODULES, EXTRA_MODULES, SERVICE_MODULES, type Preloaded } from './preloaded.ts'
+import { MemoryBudget } from './memory-budget.ts'
 import { Packs } from './packs.ts'
 import { preload } from './make-snapshot.ts'
 
@@ -47,21 +49,23 @@ const ENTRY_NAMES = [
   'zone_address',
 ] as const
 
-/** How many discarded machines may wait for a garbage collection when a new one is made. */
-const MAX_DISCARDED_MACHINES = 2
+/** The bytes of an engine's compiled code, archives and JavaScript objects. */
+const ENGINE_BYTES = 80e6
 
-/** Room for the import images of a lab with eight different services. */
-const DEFAULT_IMPORT_BYTES = 200e6
+/** An interpreter's memory ends with about this many bytes that are never written, and so cost nothing. */
+const UNWRITTEN_BYTES = 20e6
 
-interface PoolOptions {
+const sizeOf = ({ module }: Instance): number => module.HEAPU8.length - UNWRITTEN_BYTES
+
+export interface PoolOptions {
   /** The folder (Node) or URL prefix from which the interpreter's loader reads; see instance.ts. */
   base: string
   /** Called again and again while an interpreter works, even if it does not return for seconds. */
   onWork?: () => void
   /** Frees the memory of discarded interpreters, in a host that may otherwise keep it for minutes. */
   collectGarbage?: () => void
-  /** The most bytes of import images to keep. */
-  importBytes?: number
+  /** Lets the thread finish its pending work. Without it, a collection misses interpreters that had waiting threads. */
+  turn?: () => Promise<void>
 }
 
 interface Waiting {
@@ -83,12 +87,9 @@ export class MachinePool {
   readonly snapshot: MemoryImage | null
   /** The runtime of models, for all processes. */
   readonly inference: Inference
-  readonly importBytes: number
+  readonly budget = new MemoryBudget()
   private readonly idle: Machine[] = []
-  /**
-   * Idle machines whose memory has grown for a larger image (preloaded.ts). They serve only programs whose image has
-   * the same size.
-   */
+  /** Idle machines whose memory has grown, for a larger image (preloaded.ts) or while a program ran, by its bytes. */
   private readonly grown = new Map<number, Machine[]>()
   /** Starts that wait for a machine, in order. */
   private readonly waiting: Waiting[] = []
@@ -100,8 +101,8 @@ export class MachinePool {
   private readonly finding = new Map<Preloaded, Promise<SnapshotExtension>>()
   private making = 0
   private begun = 0
-  /** How many machines have been discarded since the last garbage collection. */
-  private discarded = 0
+  /** Whether a machine has been discarded since the last garbage collection. */
+  private hasGarbage = false
   private lastMade: Promise<void> = Promise.resolve()
 
   constructor(image: SandboxImage, options: PoolOptions) {
@@ -109,11 +110,16 @@ export class MachinePool {
     this.options = options
     this.snapshot = image.snapshot && readSnapshot(image.snapshot)
     this.inference = createInference(image.optional)
-    this.importBytes = options.importBytes ?? DEFAULT_IMPORT_BYTES
+    this.budget.take(ENGINE_BYTES + (image.snapshot?.length ?? 0))
   }
 
   get optional(): OptionalFiles {
     return this.image.optional
+  }
+
+  /** Whether the budget is short although every machine is in use. */
+  get isCrowded(): boolean {
+    return this.budget.isShort && [this.idle, ...this.grown.values()].every(({ length }) => length === 0)
   }
 
   get pieces(): ArchivePieces | null {
@@ -133,7 +139,11 @@ export class MachinePool {
     const larger = this.larger.get(memory)
     if (larger) return this.takeExtended(larger)
     const first = this.snapshot
-    if (!first || memory === 'first') return this.take()
+    if (!first) return this.take()
+    if (memory === 'first') {
+      const grown = this.takeGrown(first.size)
+      return grown ? this.cleared(grown) : this.take()
+    }
     return Promise.resolve(this.next()).then(async (made) => {
       try {
         return enlarge(made, await this.findLarger(memory, this.cleared(made), first))
@@ -146,7 +156,7 @@ export class MachinePool {
 
   /** Synchronous if a machine is idle. */
   takeExtended(extension: SnapshotExtension): Machine | Promise<Machine> {
-    const machine = this.grown.get(extension.image.size)?.pop() ?? this.next()
+    const machine = this.takeGrown(extension.image.size) ?? this.next()
     return machine instanceof Promise ? machine.then((made) => enlarge(made, extension)) : enlarge(machine, extension)
   }
 
@@ -158,6 +168,7 @@ export class MachinePool {
     // A download that has failed is tried again for the next program.
     finding.catch(() => this.finding.delete(memory))
     const larger = await finding
+    if (!this.larger.has(memory)) this.budget.take(larger.ownBytes)
     this.larger.set(memory, larger)
     return larger
   }
@@ -215,16 +226,30 @@ export class MachinePool {
     for (const machine of surplus) this.discard(machine)
   }
 
+  /** [K44] Discards unused machines until the budget has room for further bytes, or none is left, and frees them. */
+  makeRoom(bytes: number): Promise<void> {
+    for (const unused of [...this.grown.values(), this.idle])
+      while (unused.length > 0 && this.budget.used + bytes > this.budget.limit) this.discard(unused.shift()!)
+    return this.freeDiscarded()
+  }
+
   /** Gives up a machine for good. */
   discard(machine: Machine): void {
     machine.abandoned.unwind()
-    this.discarded++
+    this.budget.release(sizeOf(machine.instance))
+    this.hasGarbage = true
   }
 
-  /** Frees the memory of the discarded machines, if there are at least `least`. */
-  collect(least = 1): void {
-    if (this.discarded < least) return
-    this.discarded = 0
+  /** Frees the discarded machines, once the abandoned stacks that keep them alive have ended. */
+  async freeDiscarded(): Promise<void> {
+    if (!this.hasGarbage) return
+    await this.options.turn?.()
+    this.collect()
+  }
+
+  /** Collects the thread's garbage now. */
+  collect(): void {
+    this.hasGarbage = false
     this.options.collectGarbage?.()
   }
 
@@ -253,14 +278,7 @@ export class MachinePool {
    */
   give(machine: Machine): void {
     machine.isUsed = true
-    const waiting = this.idle[0]
-    // This machine was made in a hurry. Without a baseline it cannot be reset, so it is dropped.
-    if (!this.baseline && !waiting) {
-      this.discard(machine)
-      return
-    }
-    this.baseline ??= new SavedMemory(waiting!.instance, this.snapshot)
-    if (this.baseline.isOutgrownBy(machine.instance)) {
+    if (this.baseline!.isOutgrownBy(machine.instance)) {
       this.keepGrown(machine)
       return
     }
@@ -268,18 +286,26 @@ export class MachinePool {
     this.offer(machine)
   }
 
-  /**
-   * Keeps a machine whose memory has grown. Memory never shrinks, and a program has to reach its limit at the same
-   * point in every interpreter. So such a machine serves only programs that start with as much memory.
-   */
+  /** [P90] Keeps a machine whose memory has grown, unless it has grown far. */
   private keepGrown(machine: Machine): void {
     const { instance, memory, files } = machine
-    if (memory?.size !== instance.module.HEAPU8.length) {
+    const bytes = instance.module.HEAPU8.length
+    if (!memory || isOversized(bytes, memory.size)) {
       this.discard(machine)
       return
     }
     restoreFiles(instance.module.FS, files)
-    this.grown.set(memory.size, [...(this.grown.get(memory.size) ?? []), machine])
+    this.grown.set(bytes, [...(this.grown.get(bytes) ?? []), machine])
+  }
+
+  /** Takes the grown machine that is nearest to this size, unless one of the first size is idle and nearer. */
+  private takeGrown(size: number): Machine | undefined {
+    const kept = [...this.grown].flatMap(([bytes, { length }]) =>
+      length > 0 && !isOversized(bytes, size) ? bytes : [],
+    )
+    if (this.idle.length > 0) kept.push(this.snapshot!.size)
+    const [nearest = 0] = kept.sort((a, b) => Math.abs(a - size) - Math.abs(b - size))
+    return this.grown.get(nearest)?.pop()
   }
 
   private offer(machine: Machine): void {
@@ -318,7 +344,7 @@ export class MachinePool {
 
   private async make(onWaiting: () => void): Promise<Machine> {
     const { image } = this
-    this.collect(MAX_DISCARDED_MACHINES)
+    await this.makeRoom(this.snapshot?.size ?? 0)
     const instance = await createInstance(image, { ...this.options, snapshot: this.snapshot, onWaiting })
     if (!this.snapshot) preload(instance)
     const entry = entryPoints(instance)
@@ -326,8 +352,10 @@ export class MachinePool {
     // memory. Doing this now makes it the same place in every interpreter.
     entry.prime_proxy_table((_kind: string, _number: number, bytes: { destroy(): void }) => bytes.destroy())
     // Saved last, so that the baseline includes the proxies of the entry points.
-    if (!this.inHurry) this.baseline ??= new SavedMemory(instance, this.snapshot)
+    this.baseline ??= new SavedMemory(instance, this.snapshot)
     const files = captureFiles(instance.module.FS)
+    this.budget.take(sizeOf(instance))
+    instance.heap.onGrowth = (bytes) => this.budget.take(bytes)
     const abandoned = new AbandonedStacks(instance.module)
     return { instance, entry, packs: new Packs(instance), abandoned, files, memory: this.snapshot, isUsed: false }
   }

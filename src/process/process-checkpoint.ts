@@ -39,7 +39,7 @@ export interface OwnState {
   isByChance: boolean
 }
 
-export function* listCheckpointBuffers(memory: SavedMemory, files: FilesCheckpoint): Iterable<Uint8Array> {
+export function* listCheckpointBuffers(memory: SavedMemory, files: FilesCheckpoint): Iterable<ArrayBufferView> {
   yield* memory.parts()
   for (const { data } of files.entries.values()) if (data instanceof Uint8Array) yield data
   for (const { file } of files.open) if (file.deleted) yield file.deleted.bytes

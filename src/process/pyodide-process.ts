@@ -27,6 +27,7 @@ import {
 import { copyLinks } from './fork/linked-code.ts'
 import type { SystemCalls } from './fork/system-calls.ts'
 import { shareFiles } from './fork/shared-files.ts'
+import { isOversized } from './memory-limit.ts'
 import { ProcessModels } from './models.ts'
 import { installPackages } from './packages.ts'
 import { NO_PACKS } from './packs.ts'
@@ -50,6 +51,7 @@ import { loadInterpreter, prefetchInterpreterFiles, saveInterpreter } from './sa
 import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
 import { drawUptime } from './uptime.ts'
+import { copyMemory } from './used-memory.ts'
 import { VolumeCopy } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
 import { toMachineFailure, outOfMemory } from '../contract/machine-failure.ts'
@@ -75,6 +77,8 @@ export interface ProcessOptions {
   call?: (request: string) => Promise<string>
   /** The system calls of a program that may fork (fork/process-table.ts). */
   processes?: SystemCalls
+  /** Whether results have `read`. */
+  tellsReads?: boolean
 }
 
 const decoder = new TextDecoder()
@@ -273,8 +277,8 @@ export class PyodideProcess implements Process {
     if (!this.hasCheckpoint()) return null
     const { instance } = this.machine
     const { module } = instance
-    const before = earlier as Checkpoint | null | undefined
-    const memory = new SavedMemory(instance, this.machine.memory, before && before.memory)
+    const before = earlier as Checkpoint | undefined
+    const memory = new SavedMemory(instance, this.machine.memory, before?.memory)
     const files = captureFiles(module.FS, before?.files)
     const references = proxyTableLength(module)
     const packs = this.machine.packs.state
@@ -320,7 +324,7 @@ export class PyodideProcess implements Process {
   }
 
   takesBack(checkpoint: unknown): boolean {
-    return !(checkpoint as Checkpoint).memory.isOutgrownBy(this.machine.instance)
+    return !isOversized(this.machine.instance.module.HEAPU8.length, (checkpoint as Checkpoint).memory.size)
   }
 
   restore(checkpoint: unknown): void {
@@ -362,7 +366,7 @@ export class PyodideProcess implements Process {
    */
   becomeCopyOf(parent: PyodideProcess): 'copied' | 'unfit' | 'lacking' {
     const [{ instance, packs }, from] = [this.machine, parent.machine.instance]
-    if (this.broken || instance.module.HEAPU8.length > from.module.HEAPU8.length) return 'unfit'
+    if (this.broken || isOversized(instance.module.HEAPU8.length, from.heap.size)) return 'unfit'
     const links = copyLinks(from.module, instance.module, this.pool.snapshot?.tablePlaces ?? 0)
     // The pool would hand out the same machine again.
     this.broken = links === 'taken'
@@ -372,10 +376,9 @@ export class PyodideProcess implements Process {
     growProxyTable(instance.module, proxyTableLength(from.module))
     this.unshareFiles?.()
     this.unshareFiles = shareFiles(from.module.FS, instance.module.FS)
-    instance.heap.limit = Infinity
     packs.ownerOfFiles = parent.machine.packs.ownerOfFiles
     packs.restore(parent.machine.packs.state)
-    new SavedMemory(from, parent.machine.memory).putBack(instance)
+    copyMemory(from, instance)
     const seed = new Uint32Array(4)
     fillEntropy(parent.entropy, new Uint8Array(seed.buffer))
     const entropy = [...seed] as EntropyState
@@ -574,8 +577,10 @@ export class PyodideProcess implements Process {
     const outputs = [...this.outputs.slice(0, lasting), ...this.written(), ...this.outputs.slice(lasting)]
     this.outputs = []
     const isByChance = this.chance.look(this.entropy, this.machine.instance.module.HEAPU8)
+    const read = this.options.tellsReads ? this.machine.instance.files.takeRead() : []
     return {
       outputs,
+      ...(read.length > 0 && { read }),
       deadline: this.exited || deadline < 0 ? null : deadline,
       ticks: this.processor.stepTicks,
       ...(this.processor.chargedTicks > 0 && { chargedTicks: this.processor.chargedTicks }),

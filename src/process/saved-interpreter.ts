@@ -34,7 +34,7 @@ export function saveInterpreter(machine: Machine): SavedInterpreter {
   const heap = module.HEAPU8
   return {
     image: hashOf(baseOf(machine)),
-    size: heap.length,
+    size: machine.instance.heap.size,
     changed: changedRuns(baseOf(machine), heap).map(({ begin, end }) => [begin, heap.subarray(begin, end)]),
     references: proxyTableLength(module),
     functions: usedPlaces(module),
@@ -60,7 +60,7 @@ export function loadInterpreter(machine: Machine, saved: SavedInterpreter): void
   if (saved.image !== hashOf(baseOf(machine))) throw new Error('the interpreter started from another image')
   if (saved.functions > usedPlaces(module)) throw new Error('the interpreter has linked further code')
   growProxyTable(module, saved.references)
-  if (saved.size > module.HEAPU8.length) module.growMemory(saved.size)
+  machine.instance.heap.resize(saved.size)
   machine.packs.restore(saved.packs)
   const heap = module.HEAPU8
   writeMemory(baseOf(machine), heap)

@@ -5,13 +5,12 @@ import {
   packImage,
   readSnapshot,
   swapDifferences,
-  writeMemory,
   type MemoryImage,
 } from './memory-image.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
 import type { PacksState } from './packs.ts'
 import { DATABASE_MODULES } from './preloaded.ts'
-import { findEndOfUsed } from './used-memory.ts'
+import { findEndOfUsed, replaceMemory } from './used-memory.ts'
 
 /**
  * A larger initial memory for programs (preloaded.ts), stored as pages that replace some of the first one. It is the
@@ -24,8 +23,9 @@ export interface SnapshotExtension {
   image: MemoryImage
   /** The number of JavaScript values to which it refers. */
   references: number
-  /** Only for an import image (import-images.ts): the size of its own pages, and what its imports took. */
-  ownBytes?: number
+  /** The size of its own pages. */
+  ownBytes: number
+  /** Only for an import image (import-images.ts): what its imports took. */
   imported?: Imported
 }
 
@@ -55,16 +55,16 @@ export function makeExtension(
   const runs = changedPages(first, heap).map(([begin, bytes]) => ({ begin, end: begin + bytes.length, bytes }))
   swapDifferences(runs, first)
   const head = new Uint8Array(new Uint32Array([proxyTableLength(instance.module), base, 0]).buffer)
-  return packImage({ size: heap.length, tablePlaces: first.tablePlaces, head, runs })
+  return packImage({ size: instance.heap.size, tablePlaces: first.tablePlaces, head, runs })
 }
 
 /** The least unused memory (bytes) of an image that its modules nearly fill. Pages cost nothing until they are written. */
 const ROOM = 24 * 1024 * 1024
 
-/** An interpreter whose memory grows cannot be reset, so a usual service has to fit into what it starts with. */
-function leaveRoom({ module }: Instance, step = 2 ** 20): void {
+/** An interpreter whose memory grows far is not reused, so a usual service should fit into what it starts with. */
+function leaveRoom({ module, heap }: Instance, step = 2 ** 20): void {
   const end = module._sbrk(0)
-  if (end + ROOM > module.HEAPU8.length) module.growMemory(Math.ceil((end + ROOM) / step) * step)
+  if (end + ROOM > heap.size) heap.resize(Math.ceil((end + ROOM) / step) * step)
 }
 
 /** Images of the same size share their interpreters, so there should be few sizes. */
@@ -80,7 +80,7 @@ export function captureExtension(instance: Instance, base: MemoryImage): Snapsho
     bytes,
   }))
   return {
-    image: overlayImage(base, { ...base, size: heap.length, runs }),
+    image: overlayImage(base, { ...base, size: instance.heap.size, runs }),
     references: proxyTableLength(instance.module),
     ownBytes: runs.reduce((sum, { bytes }) => sum + bytes.length, 0),
   }
@@ -96,14 +96,12 @@ export function readExtension(packed: Uint8Array, base: number, first: MemoryIma
   if (head[BASE] !== base || over.tablePlaces !== first.tablePlaces) return null
   if (head[IS_RESTORED] === 0) swapDifferences(over.runs, first)
   head[IS_RESTORED] = 1
-  return { image: overlayImage(first, over), references: head[REFERENCES]! }
+  return { image: overlayImage(first, over), references: head[REFERENCES]!, ownBytes: packed.length }
 }
 
 export function applyExtension(instance: Instance, { image, references }: SnapshotExtension): void {
-  const { module } = instance
-  growProxyTable(module, references)
-  if (image.size > module.HEAPU8.length) module.growMemory(image.size)
-  writeMemory(image, module.HEAPU8, findEndOfUsed(instance))
+  growProxyTable(instance.module, references)
+  replaceMemory(instance, image)
 }
 
 /** A fingerprint of the changes in an interpreter since it was restored. Equal fingerprints mean equal memory. */

@@ -9,6 +9,7 @@ import {
 } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
 import { historyKey, specKey, estimateStepBytes } from './history-key.ts'
+import { MemoryBudget, type Cache } from './memory-budget.ts'
 
 /** The inputs of a process in one step. */
 type Given = [now: Ns, inputs: ProcessInput[], clock?: Clock]
@@ -59,21 +60,37 @@ const newMoment = (step: Moment['step']): Moment => ({ step, next: new Map(), im
  * the same spec and inputs as before need not run. Most services are the same in all variants of a lesson, and after
  * most edits. An interpreter is created, or restored to the right state, only when a process gets new inputs.
  */
-export class StepCache {
-  readonly #most: number
+export class StepCache implements Cache {
+  readonly #budget: MemoryBudget
   readonly #lives = new Map<string, Life>()
   /** The processes that have an interpreter. */
   readonly awake = new Set<CachedProcess>()
   #weight = 0
   #lastLeft = 0
+  /** The entry for which room is being made. */
+  #growing: Life | null = null
 
-  /** `most`: the approximate size limit in bytes. Beyond it, the least recently used entries are dropped. */
-  constructor(most = 200e6) {
-    this.#most = most
+  constructor(budget = new MemoryBudget()) {
+    this.#budget = budget
+    budget.add(this, 'steps')
+  }
+
+  get bytes(): number {
+    return this.#weight
+  }
+
+  /** Drops the entry that was used least recently. */
+  dropOne(): boolean {
+    for (const old of this.#lives.values()) {
+      if (old === this.#growing) continue
+      this.#weight -= old.weight
+      return this.#lives.delete(old.key)
+    }
+    return false
   }
 
   /** `limits`: everything else on which the factory's processes depend. */
-  wrap(factory: ProcessFactory, limits: string): ProcessFactory {
+  wrap(factory: ProcessFactory, limits: string): { create(spec: ProcessSpec): Process } {
     const leftBehind: LeftBehind = new Map()
     const make = async (spec: ProcessSpec): Promise<Process> =>
       factory.create(spec.left === undefined ? spec : { ...spec, left: await leftBehind.get(spec.left as number)!() })
@@ -132,13 +149,10 @@ export class StepCache {
 
   #makeRoom(life: Life, weight: number): boolean {
     if (this.#isDropped(life)) return false
-    for (const [key, old] of this.#lives) {
-      if (this.#weight + weight <= this.#most) break
-      if (old === life) continue
-      this.#lives.delete(key)
-      this.#weight -= old.weight
-    }
-    return this.#weight + weight <= this.#most
+    this.#growing = life
+    const fits = this.#budget.makeRoom('steps', weight)
+    this.#growing = null
+    return fits
   }
 
   #count(life: Life, weight: number): void {

@@ -34,3 +34,17 @@ export interface BrokerIo extends ServerIo {
   /** Logs that a fault took effect. */
   hit(id: string, effect: string, fd?: number): void
 }
+
+/** The body of a poison message: neither JSON nor UTF-8 text of any kind. */
+export const POISON = '\u0000\uffff{"poison":'
+
+/** Reports a problem once in the life of a broker. */
+export function reportProblem({ io, state }: { io: ServerIo; state: { told: string[] } }, text: string): void {
+  if (state.told.includes(text)) return
+  state.told.push(text)
+  io.problem('broker', text)
+}
+
+/** Logs what is wrong with a connection as a whole, and not with one of its requests. */
+export const emitConnectionError = (io: BrokerIo, system: BusSystem, fd: number, code: string, detail: string): void =>
+  io.emit({ kind: 'bus.error', system, to: io.peer(fd), code, detail }, fd)

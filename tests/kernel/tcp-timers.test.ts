@@ -93,6 +93,6 @@ describe('[N10] the timers of TCP', () => {
       })
     expect(stepWith(KEEP_ALIVE)).not.toThrow()
     expect(stepWith(null)).not.toThrow()
-    expect(stepWith({ ...KEEP_ALIVE, interval: 0 })).toThrow('no interpreter')
+    expect(stepWith({ ...KEEP_ALIVE, interval: 0 })).toThrow('invalid response')
   })
 })

@@ -42,7 +42,7 @@ it('no name in a zip leads out of it, and none of its files fills the memory', a
   // An entry has to be large enough to unpack to what it claims, or the zip is refused as damaged.
   const small = createHash('shake256', { outputLength: 70_000 }).digest()
   await expect(read({ a: small, b: small, c: small, d: small, e: small }, sayingLarge)).rejects.toThrow(
-    'it holds more than 256 MB',
+    'it contains more than 256 MB',
   )
 })
 

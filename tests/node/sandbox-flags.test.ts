@@ -30,3 +30,24 @@ it.each(['24.16.0', '26.2.0'])(
     expect(output(others, 'enter-sandbox.ts', 'loaded.dropProgramAccess(); console.log("started")')).toBe('started\n')
   },
 )
+
+it('[P91] a sandbox frees a discarded interpreter before it makes another', { timeout: 120_000 }, () => {
+  const address = new URL('../../src/node/sandbox/enter-sandbox.ts', import.meta.url)
+  const program = `
+    const { pool } = await (await import(${JSON.stringify(address)})).enterSandbox(() => {})
+    async function discardOne() {
+      const machine = await pool.take()
+      pool.discard(machine)
+      return new WeakRef(machine.instance.module)
+    }
+    // The loader remembers its first interpreter and its last one.
+    await pool.take()
+    await pool.prepare(2)
+    await pool.take()
+    const discarded = await discardOne()
+    await new Promise(setImmediate)
+    await pool.take()
+    process.exit(discarded.deref() === undefined ? 7 : 1)`
+  const { status, stderr } = spawnSync(process.execPath, [...FLAGS, '-e', program], { encoding: 'utf8' })
+  expect([status, stderr]).toEqual([7, ''])
+})

@@ -44,7 +44,8 @@ it.each(BUILT_IN)('[P36] %s has an image, and its import still takes its process
 
 it('[P36] a program gets the same memory whether its image is new, kept, or made again on a used interpreter', async () => {
   const main = 'import redis, random\nprint(id(redis.Redis), id(object()), random.random())'
-  const forgetful = new MachinePool(image, { base, importBytes: 0 })
+  const forgetful = new MachinePool(image, { base })
+  forgetful.budget.limit = 0
   const first = await start(main, {}, forgetful)
   expect(await start(main, {}, forgetful)).toEqual(first)
   await start('import nats', {}, forgetful)

@@ -131,7 +131,7 @@ describe('limits of a service', () => {
     expect((await work('pass')).code).not.toBe(0)
   })
 
-  it('[P6] an interpreter that has grown is not used again: the next program meets its own limit', async () => {
+  it('[P6] an interpreter that has grown far is not used again: the next program meets its own limit', async () => {
     const before = await run(HOLD, 1)
     expect(await hold(before, 100)).toBe(200)
     before.dispose()

@@ -1,26 +1,26 @@
-import { setImmediate } from 'node:timers/promises'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import type { ProcessSpec } from '../../src/contract/process.ts'
 import { sha256 } from '../../src/node/system/files.ts'
 import { PyodideProcess } from '../../src/process/pyodide-process.ts'
 import { fingerprint } from '../../src/process/snapshot-extension.ts'
 import { findEndOfUsed } from '../../src/process/used-memory.ts'
-import { factory, LIMITS, platform, pool, python } from './sandbox.ts'
+import { collectGarbage } from '../collect-garbage.ts'
+import { factory, LIMITS, newPool, platform, pool, python } from './sandbox.ts'
 
 it('[P5] a start takes an interpreter that needs no reset, and the used one is reset ahead of the next start', async () => {
-  await pool.prepare(2)
-  const used = await pool.take()
-  const clean = fingerprint(used.instance, pool.snapshot!)
+  // The shared pool has the used interpreters of other tests.
+  const own = newPool()
+  await own.prepare(2)
+  const used = await own.take()
+  const clean = fingerprint(used.instance, own.snapshot!)
   used.instance.py.runPython('secret = "left behind"')
-  pool.give(used)
-  expect((await pool.take()) === used).toBe(false)
-  expect(fingerprint(used.instance, pool.snapshot!)).not.toBe(clean)
+  own.give(used)
+  expect((await own.take()) === used).toBe(false)
+  expect(fingerprint(used.instance, own.snapshot!)).not.toBe(clean)
 
-  expect([pool.resetOne(), pool.resetOne()]).toEqual([true, false])
-  expect(fingerprint(used.instance, pool.snapshot!)).toBe(clean)
-  expect((await pool.take()) === used).toBe(true)
+  expect([own.resetOne(), own.resetOne()]).toEqual([true, false])
+  expect(fingerprint(used.instance, own.snapshot!)).toBe(clean)
+  expect((await own.take()) === used).toBe(true)
 })
 
 it('[P5] a reset reaches all that a program has written, also in memory that it has freed', async () => {
@@ -74,12 +74,6 @@ const spec = (code: string): ProcessSpec => ({
   epoch: 0,
 })
 
-async function collectGarbage(): Promise<void> {
-  await setImmediate()
-  setFlagsFromString('--expose-gc')
-  ;(runInNewContext('gc') as () => void)()
-}
-
 it('[P5] a pooled interpreter does not keep its earlier processes alive', async () => {
   const ended: WeakRef<object>[] = []
   for (let i = 0; i < 4; i++) {
@@ -114,10 +108,11 @@ threading.Event().wait()
 })
 
 it('[P5] a service with a database has room to work without outgrowing its interpreter', async () => {
-  const machine = await pool.takeWith('database')
+  const own = newPool()
+  const machine = await own.takeWith('database')
   const size = machine.instance.module.HEAPU8.length
   machine.instance.py.runPython('kept = bytearray(16 * 1024 * 1024)')
   expect(machine.instance.module.HEAPU8.length).toBe(size)
-  pool.give(machine)
-  expect((await pool.takeWith('database')) === machine).toBe(true)
+  own.give(machine)
+  expect((await own.takeWith('database')) === machine).toBe(true)
 })

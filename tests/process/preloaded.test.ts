@@ -101,13 +101,14 @@ describe('what a program has imported before it starts', () => {
     used.instance.module._sbrk(size - used.instance.module._sbrk(0))
     used.instance.module.HEAPU8.fill(1, size - 100)
     from.give(used)
-    other.instance.module.growMemory(size + 2 ** 20)
+    other.instance.module.growMemory(2 * size)
     from.give(other)
+    await from.prepare(1)
     expect(await from.takeWith('first')).not.toBe(used)
     expect(from.takeWith('database')).toBe(used)
     expect(used.instance.module.HEAPU8).toHaveLength(size)
     expect(used.instance.module.HEAPU8.subarray(size - 100)).toEqual(new Uint8Array(100))
-    // The other interpreter's memory is larger than any program's initial memory.
+    // The other interpreter's memory is far larger than any program's initial memory.
     expect(await from.takeWith('database')).not.toBe(other)
   }, 60_000)
 

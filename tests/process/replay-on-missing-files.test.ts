@@ -106,7 +106,7 @@ async function check(image: SandboxImage, request: CheckRequest): Promise<Verdic
     })
     return { post: (sent) => engine.receive(sent), close() {} }
   }
-  return createRemoteRuntime(open, { spare: false }).check(request, { result() {}, log() {} })
+  return createRemoteRuntime(open).check(request, { result() {}, log() {} })
 }
 
 it('[P5] a judge and a restored service that miss a piece give the same verdict, and repeat no request', async () => {

@@ -17,7 +17,7 @@ import { runRequest } from '../runtime/labs.ts'
 const folder = fileURLToPath(new URL('../../public/sandbox', import.meta.url))
 export const image = await readImage(folder)
 export const platform = installPlatform()
-const newPool = (): MachinePool => new MachinePool(image, { base: `${folder}/` })
+export const newPool = (): MachinePool => new MachinePool(image, { base: `${folder}/` })
 /** Test files share this pool. Whatever alters its interpreters needs another. */
 export const pool = newPool()
 export const LIMITS = { memory: 512 * 1024 * 1024, ticks: 600_000 }

@@ -1,6 +1,8 @@
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Instance } from '../../src/process/instance.ts'
 import { PAGE, type MemoryImage } from '../../src/process/memory-image.ts'
+import { Heap } from '../../src/process/memory-limit.ts'
 import { SavedMemory } from '../../src/process/saved-memory.ts'
 
 /** Six pages. The second and third were not zero when the snapshot was made. */
@@ -20,8 +22,10 @@ function fresh(pages: number): { instance: Instance; heap(): Uint8Array } {
       module.HEAPU8 = new Uint8Array(size)
     },
   }
+  const heap = new Heap()
+  heap.bound(module as unknown as Instance['module'])
   module.HEAPU8.fill(7, PAGE, 3 * PAGE)
-  return { instance: { module, linker: { libraries: [] } } as unknown as Instance, heap: () => module.HEAPU8 }
+  return { instance: { module, heap, linker: { libraries: [] } } as unknown as Instance, heap: () => module.HEAPU8 }
 }
 
 /** Writes a byte into each of these pages. */
@@ -59,5 +63,50 @@ describe.each([
     const small = fresh(6)
     saved.putBack(small.instance)
     expect(small.heap()).toEqual(large.heap())
+  })
+})
+
+const bytesOf = (...saved: SavedMemory[]): number =>
+  [...new Set(saved.flatMap((one) => [...one.parts()]))].reduce((sum, { byteLength }) => sum + byteLength, 0)
+
+describe('[C7] differences', () => {
+  /** A run of blocks has two words besides its content. */
+  const [BLOCK, HEAD] = [64, 8]
+
+  it('take one block for a changed byte, and hardly more than a page for a changed page', () => {
+    const { instance, heap } = fresh(6)
+    write(heap(), 0, 2, 5)
+    expect(bytesOf(new SavedMemory(instance, IMAGE))).toBe(3 * (HEAD + BLOCK))
+    heap().fill(1)
+    expect(bytesOf(new SavedMemory(instance, IMAGE))).toBe(6 * (HEAD + PAGE))
+  })
+
+  it('are shared with an earlier checkpoint, in the pages that have not changed since', () => {
+    const { instance, heap } = fresh(6)
+    write(heap(), 0, 2, 5)
+    const first = new SavedMemory(instance, IMAGE)
+    write(heap(), 2)
+    expect(bytesOf(first, new SavedMemory(instance, IMAGE, first))).toBe(4 * (HEAD + BLOCK))
+  })
+
+  it('restore every checkpoint of a series exactly, wherever the changes begin and end', () => {
+    const fill = fc.record({
+      value: fc.constantFrom(0, 7, 255),
+      from: fc.nat(6 * PAGE),
+      length: fc.oneof(fc.nat(3 * BLOCK), fc.nat(2 * PAGE)),
+    })
+    const holds = fc.property(fc.array(fc.array(fill)), (series) => {
+      const { instance, heap } = fresh(6)
+      const kept: { saved: SavedMemory; bytes: Uint8Array }[] = []
+      for (const fills of series) {
+        for (const { value, from, length } of fills) heap().fill(value, from, from + length)
+        kept.push({ saved: new SavedMemory(instance, IMAGE, kept.at(-1)?.saved), bytes: heap().slice() })
+      }
+      return kept.every(({ saved, bytes }) => {
+        saved.putBack(instance)
+        return Buffer.compare(heap(), bytes) === 0
+      })
+    })
+    return fc.assert(holds, { seed: 1 })
   })
 })

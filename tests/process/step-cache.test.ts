@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../../src/contract/process.ts'
+import { MemoryBudget } from '../../src/process/memory-budget.ts'
 import { StepCache } from '../../src/process/step-cache.ts'
 
 const SPEC: ProcessSpec = {
@@ -130,7 +131,7 @@ describe('[C2] a process that is given what one like it was given before', () =>
 
   it('is remembered again after a time with more than there is room for', async () => {
     const echoes = new Echoes()
-    const factory = new StepCache(2000).wrap(echoes, '')
+    const factory = new StepCache(new MemoryBudget(2000)).wrap(echoes, '')
     const [old, other] = [await factory.create(SPEC), await factory.create({ ...SPEC, name: 'other' })]
     await old.step(0, data('b'))
     for (const text of 'bcd') await other.step(0, data(text))
@@ -143,7 +144,7 @@ describe('[C2] a process that is given what one like it was given before', () =>
 
   it('is not remembered beyond a checkpoint for which there was no room', async () => {
     const echoes = new Echoes()
-    const factory = new StepCache(2000).wrap(echoes, '')
+    const factory = new StepCache(new MemoryBudget(2000)).wrap(echoes, '')
     for (let i = 0; i < 2; i++) {
       const process = await factory.create(SPEC)
       await process.step(0, data('b'))
@@ -168,7 +169,7 @@ describe('[C2] a process that is given what one like it was given before', () =>
       await fc.assert(
         fc.property(fc.array(command, { maxLength: 60 }), async (commands) => {
           const plain = new Echoes()
-          const factory = new StepCache(most).wrap(new Echoes(), '')
+          const factory = new StepCache(new MemoryBudget(most)).wrap(new Echoes(), '')
           let pair = [plain.create(SPEC), await factory.create(SPEC)] as const
           let saved: readonly [unknown, unknown] | null = null
           for (const one of commands) {
@@ -214,7 +215,7 @@ describe('[K30] a process that hibernates', () => {
   })
 
   it('keeps it if the cache had no room for its history', async () => {
-    const [cache, echoes] = [new StepCache(1000), new Echoes()]
+    const [cache, echoes] = [new StepCache(new MemoryBudget(1000)), new Echoes()]
     expect(await after(cache, echoes, () => cache.hibernate())).toEqual([{ kind: 'stdout', text: 'abpc' }])
     expect(echoes.made).toBe(1)
   })

@@ -68,9 +68,9 @@ const ahead = createRemoteRuntime(
       },
     }
   },
-  { spare: false, judges: () => judges, canLabEngineJudge: () => true },
+  { judges: () => judges, canLabEngineJudge: () => true },
 )
-const fresh = createRemoteRuntime(workers.open, { spare: false })
+const fresh = createRemoteRuntime(workers.open)
 afterAll(() => {
   ahead.dispose()
   fresh.dispose()

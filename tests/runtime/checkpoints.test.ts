@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { WorldCommand } from '../../src/contract/commands.ts'
 import type { Process } from '../../src/contract/process.ts'
 import { Checkpoints } from '../../src/runtime/engine/checkpoints.ts'
-import { DEFAULT_MEMORY_SETTINGS } from '../../src/runtime/engine/memory-settings.ts'
+import { MemoryBudget } from '../../src/process/memory-budget.ts'
 import { booted, factoryOf, get, lab, service } from '../kernel/fake-process.ts'
 import { echoServer } from '../kernel/scripts.ts'
 
@@ -17,7 +17,7 @@ async function kept({ cost = 1, factory = factoryOf(SETUP.scripts) } = {}) {
     clock.now += cost
     return checkpoint.call(world, earlier)
   }
-  const checkpoints = new Checkpoints(() => clock.now)
+  const checkpoints = new Checkpoints(() => clock.now, new MemoryBudget(400e6))
   checkpoints.look(world, 0)
   return {
     world,
@@ -99,7 +99,7 @@ describe('[C3] checkpoints of a run', () => {
     expect(checkpoints.bytes / MB).toBeCloseTo(350, 0)
     for (let at = 0; at < 10; at++) {
       await second(100)
-      expect(checkpoints.bytes).toBeLessThanOrEqual(DEFAULT_MEMORY_SETTINGS.checkpointBytes)
+      expect(checkpoints.bytes).toBeLessThanOrEqual(400e6)
     }
     expect(checkpoints.count).toBe(5)
   })

@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import type { EngineMessage } from '../../src/contract/runtime.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS, type RunRequest } from '../../src/contract/run.ts'
+import { MemoryBudget } from '../../src/process/memory-budget.ts'
 import { LiveRun } from '../../src/runtime/engine/live-run.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { newWorld } from '../../src/runtime/engine/new-world.ts'
@@ -58,7 +59,7 @@ function live(script: Script<any> = echoServer(), more: Partial<RunRequest> = {}
       },
     },
     () => state.wall,
-    returns,
+    returns ? new MemoryBudget() : undefined,
   )
   const ended = run.run()
   return {

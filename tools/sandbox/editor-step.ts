@@ -11,6 +11,7 @@ import { wheelPath } from './fetch-wheels.ts'
 import { readLock, type LockedWheel } from '../../src/node/packages/lock-file.ts'
 import { PYRIGHT, RUFF } from './npm-archives.ts'
 import { PYRIGHT_WORKER, splitWorker } from './pyright.ts'
+import { keepLargeFunctionsUnoptimised } from './ruff.ts'
 import { isDropped } from './trim.ts'
 
 /**
@@ -27,7 +28,7 @@ const standIn = (name: string): string => path.join(ROOT, 'python', 'faultline',
 const LAB = path.join(ROOT, 'python', 'faultline', 'lab')
 const labModules = (): string[] => listFiles(LAB).filter((name) => name.endsWith('.py'))
 
-const OWN = ['editor-step.ts', 'pyright.ts', 'trim.ts'].map((name) => path.join(ROOT, 'tools/sandbox', name))
+const OWN = ['editor-step.ts', 'pyright.ts', 'ruff.ts', 'trim.ts'].map((name) => path.join(ROOT, 'tools/sandbox', name))
 /** The stubs that Pyright's bundle had in it. */
 const TYPESHED = path.join(CACHE, 'typeshed.json')
 
@@ -40,7 +41,7 @@ export function editorProgramsStep(): Step {
       const ruff = readNpmPackage(RUFF)
       const pyright = readNpmPackage(PYRIGHT)
       writeAtomic(out('ruff.js'), ruff('package/ruff_wasm.js'))
-      writeAtomic(out('ruff_wasm_bg.wasm'), ruff('package/ruff_wasm_bg.wasm'))
+      writeAtomic(out('ruff_wasm_bg.wasm'), keepLargeFunctionsUnoptimised(ruff('package/ruff_wasm_bg.wasm')))
       const { code, typeshed } = splitWorker(pyright(PYRIGHT_WORKER).toString('utf8'))
       writeAtomic(out('pyright.js'), code)
       writeAtomic(

@@ -23,6 +23,7 @@ import { compilePackages, compileTree, lazyCompiler } from './packages.ts'
 import { librariesOf } from './packs-step.ts'
 import { REMOVED_WHEELS } from './removed-modules-step.ts'
 import { limitIosWorkaround, passDoublesIndirectly } from './webkit-workarounds.ts'
+import { askForMemory } from './ask-for-memory.ts'
 import { collectable } from './collectable-engine.ts'
 import { trimEngine } from './trim-engine.ts'
 
@@ -58,7 +59,7 @@ export function engineStep(): Step {
     name: 'Python interpreter',
     inputs: [
       ...files.map((file) => sha256File(path.join(PYODIDE, file))),
-      ...['trim-engine.ts', 'collectable-engine.ts', 'webkit-workarounds.ts'].map((file) =>
+      ...['trim-engine.ts', 'ask-for-memory.ts', 'collectable-engine.ts', 'webkit-workarounds.ts'].map((file) =>
         sha256File(path.join(TOOLS, file)),
       ),
       hashFolder(out('libs')),
@@ -74,7 +75,8 @@ export function engineStep(): Step {
       )
       libraries.push(...WHEEL_PACKS.flatMap(librariesOf).map(([, bytes]) => bytes))
       const callers = listFiles(users).map((name) => fs.readFileSync(path.join(users, name), 'utf8'))
-      const engine = trimEngine({ glue: text.decode(glue), wasm: wasm! }, libraries, [text.decode(loader), ...callers])
+      const whole = askForMemory({ glue: text.decode(glue), wasm: wasm! })
+      const engine = trimEngine(whole, libraries, [text.decode(loader), ...callers])
       writeAtomic(out('pyodide.asm.wasm'), engine.wasm)
       writeAtomic(out('pyodide.asm.mjs'), passDoublesIndirectly(limitIosWorkaround(collectable(engine.glue))))
       writeAtomic(out('pyodide.mjs'), limitIosWorkaround(text.decode(loader)))

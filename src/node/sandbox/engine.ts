@@ -1,3 +1,4 @@
+import { setImmediate as turn } from 'node:timers/promises'
 import { controlPlane } from '../../servers/kubernetes/control-plane.ts'
 import type { EngineMessage } from '../../contract/runtime.ts'
 import { Engine } from '../../runtime/engine/engine.ts'
@@ -10,10 +11,6 @@ import { enterSandbox } from './enter-sandbox.ts'
  * EngineHost.frame.
  */
 const send = process.send!.bind(process)
-const turn = (): Promise<void> =>
-  new Promise((resolve) => {
-    setImmediate(resolve)
-  })
 
 const hasGuests = process.argv.includes('apart')
 const { pool, platform, compiled } = await enterSandbox(

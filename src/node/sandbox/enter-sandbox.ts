@@ -1,12 +1,13 @@
 import { constants } from 'node:fs'
 import module from 'node:module'
+import { setImmediate as turn } from 'node:timers/promises'
 import { openPool } from '../../process/open-pool.ts'
 import { compiledLibraries as libraries } from '../../process/instance.ts'
 import { installPlatform, type Platform } from '../../process/virtual-clocks.ts'
 import { MachinePool } from '../../process/pool.ts'
 import { readImage } from '../../process/read-image.ts'
 import { silenceInterpreter } from '../../runtime/engine/silence-console.ts'
-import { tuneGarbageCollector } from './garbage-collection.ts'
+import { collectGarbage, tuneGarbageCollector } from './garbage-collection.ts'
 import { CAN_DROP } from './permissions.ts'
 import { COMPILED, IMAGE, PROGRAM } from './places.ts'
 
@@ -55,11 +56,11 @@ export async function openInterpreters(
   const image = await readImage(IMAGE, known?.program)
   const platform = installPlatform()
   const compiled = { program: image.wasm, libraries }
+  const options = { base: IMAGE, collectGarbage, turn }
   if (known?.isSnapshotGood)
-    return { pool: new MachinePool(image, { base: IMAGE }), platform, compiled: { ...compiled, isSnapshotGood: true } }
+    return { pool: new MachinePool(image, options), platform, compiled: { ...compiled, isSnapshotGood: true } }
   // The user is already waiting, so skip the warm-up: the real work makes the engine just as fast.
-  const { pool, fit } = await openPool(image, { base: IMAGE, onColdBoot, hurried: async () => true })
-  pool.inHurry = false
+  const { pool, fit } = await openPool(image, { ...options, onColdBoot, hurried: async () => true })
   return { pool, platform, compiled: { ...compiled, isSnapshotGood: fit === 'fits' } }
 }
 

@@ -112,6 +112,6 @@ export function readStep(result: unknown): StepResult {
     outputs.every(isOutput) &&
     (deadline === null || Number.isFinite(deadline)) &&
     (ticks === undefined || Number.isFinite(ticks))
-  if (!isStep) throw new Error('it answered what no interpreter answers')
+  if (!isStep) throw new Error('it sent an invalid response')
   return result as StepResult
 }

@@ -95,7 +95,7 @@ class Line {
       if (reply !== undefined) return reply
       if (Atomics.wait(this.#signal, 0, 0, TIMEOUT_MS) !== 'timed-out') continue
       this.#isLost = true
-      throw new Error('its thread does not respond any more')
+      throw new Error('its thread has stopped responding')
     }
   }
 }

@@ -33,7 +33,7 @@ interface ProcessRuntimeOptions {
 const TIMEOUT_SECONDS = 120
 
 /** Replaces Node's own message, which is a native stack trace. */
-const OUT_OF_MEMORY = `the sandbox ran out of memory (${HEAP} MB). It keeps everything that clients have sent and, in checks, the whole log. Start it again, and send less, or for a shorter time.`
+const OUT_OF_MEMORY = `the sandbox ran out of memory (${HEAP} MB). It stores everything that clients send and, during checks, the whole log. Run it again with less traffic or for a shorter time.`
 
 /** Linux gives such a process about a fifth of the time of one that competes with it. */
 const NICENESS = 7
@@ -56,10 +56,8 @@ export function createProcessRuntime({
   const args = hasGuests ? ['apart'] : frame === undefined ? [] : [String(frame)]
   const flags = [...FLAGS, ...(isBrief ? SHORT_LIVED_FLAGS : []), ...(hasGuests ? ['--allow-worker'] : [])]
   const starting = new Set<() => void>()
-  const runtime = createRemoteRuntime(
-    (handlers, onProgress) =>
-      open(handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory, onSpawn }, starting),
-    { spare: false },
+  const runtime = createRemoteRuntime((handlers, onProgress) =>
+    open(handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory, onSpawn }, starting),
   )
   const dispose = (): void => {
     runtime.dispose()

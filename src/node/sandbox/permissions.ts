@@ -40,12 +40,20 @@ export const FLAGS = [
   ...(CACHE === null ? [] : [`--allow-fs-read=${CACHE}`, `--allow-fs-write=${CACHE}`]),
   '--disable-warning=ExperimentalWarning',
   `--max-old-space-size=${HEAP}`,
+  // Larger spaces for young objects would take about 100 MB more, and save next to no time.
+  '--max-semi-space-size=16',
   ...COMPILER,
   ...(NEEDS_JSPI_FLAG ? ['--experimental-wasm-jspi'] : []),
 ]
 
 /**
+ * Makes glibc return each large block to the system when it is freed. By default, it raises this threshold up to 32 MB,
+ * and keeps the gaps that smaller blocks leave in its heap.
+ */
+const ALLOCATOR = { MALLOC_MMAP_THRESHOLD_: String(128 * 1024) }
+
+/**
  * Passes none of the command's own environment, which may hold the user's secrets. Sets Node's compile cache from the
  * start, because a single uncached file would load Node's TypeScript compiler.
  */
-export const ENVIRONMENT = { ...LOCATING, ...(CACHE === null ? {} : { NODE_COMPILE_CACHE: CACHE }) }
+export const ENVIRONMENT = { ...LOCATING, ...ALLOCATOR, ...(CACHE === null ? {} : { NODE_COMPILE_CACHE: CACHE }) }

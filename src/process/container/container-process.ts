@@ -287,11 +287,9 @@ export class ContainerProcess implements Process {
 
   checkpoint(earlier?: unknown): (Snapshot & MeasurableCheckpoint) | null {
     if (!this.hasCheckpoint()) return null
-    const before = (earlier as Snapshot | null | undefined)?.programs
+    const before = (earlier as Snapshot | undefined)?.programs
     const programs = this.#programs.map((program) =>
-      program.checkpoint(
-        earlier === undefined ? undefined : (before?.find(({ state }) => state.id === program.state.id) ?? null),
-      ),
+      program.checkpoint(before?.find(({ state }) => state.id === program.state.id)),
     )
     const snapshot = this.#snapshot(programs)
     return { ...snapshot, parts: () => partsOf(snapshot) }
@@ -353,7 +351,7 @@ export class ContainerProcess implements Process {
   }
 }
 
-function* partsOf({ entries, programs }: Snapshot): Iterable<Uint8Array> {
+function* partsOf({ entries, programs }: Snapshot): Iterable<ArrayBufferView> {
   for (const entry of entries.values()) if (entry.kind === 'file') yield entry.bytes
   for (const { image, isSaved } of programs) if (!isSaved) yield* (image as MeasurableCheckpoint).parts()
 }

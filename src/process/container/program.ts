@@ -114,9 +114,9 @@ export class Program {
     return this.#process ? (this.#process.canSave?.() ?? false) : this.#waiting?.isSaved === true
   }
 
-  checkpoint(earlier: ProgramCheckpoint | null | undefined): ProgramCheckpoint {
+  checkpoint(earlier: ProgramCheckpoint | undefined): ProgramCheckpoint {
     if (!this.#process) return { ...this.#waiting!, state: this.state }
-    const image = this.#process.checkpoint(earlier && (earlier.isSaved ? null : earlier.image))
+    const image = this.#process.checkpoint(earlier?.isSaved ? undefined : earlier?.image)
     return { state: this.state, image, files: this.#files() }
   }
 

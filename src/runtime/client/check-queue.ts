@@ -282,7 +282,7 @@ export class CheckQueue {
     // A judge that died without losing a check does not affect the verdict.
     if (this.#isComplete(names)) return resolve(computeVerdict(results, ''))
     const isUnknown = names && this.#select(names).length === 0
-    const why = isUnknown ? `no check is called ${names.join(' or ')}` : 'pytest ended before its last check'
+    const why = isUnknown ? `no check is called ${names.join(' or ')}` : 'pytest exited before running all the checks'
     resolve(computeVerdict(results, this.#error || why))
   }
 }

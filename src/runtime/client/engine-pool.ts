@@ -2,14 +2,15 @@ import type { BootProgress } from '../../contract/runtime.ts'
 import type { OpenChannel } from './channel.ts'
 import { Engine } from './engine.ts'
 
-/**
- * How many milliseconds a run has the machine to itself before a spare engine is started. The watchdog cannot need one
- * earlier.
- */
-export const SPARE_DELAY_MS = 8000
-
 /** How many milliseconds an engine that has never worked is kept for the next lab. */
 export const UNUSED_ENGINE_TTL_MS = 20_000
+
+export interface PoolOptions {
+  /** Called with a snapshot that an engine made for itself, to be stored for the next start. */
+  onSnapshot?: (bytes: Uint8Array) => void
+  /** [K44] The bytes that all engines may take together. Without it, each has a budget of its own. */
+  budget?: () => number
+}
 
 /** An engine that is open or being opened. */
 interface Slot {
@@ -23,16 +24,15 @@ interface Slot {
 /** The engines of a runtime. The first one runs the labs. If it is lost, the next one takes its place. */
 export class EnginePool {
   readonly #open: OpenChannel
-  readonly #onSnapshot: (bytes: Uint8Array) => void
+  readonly #options: PoolOptions
   readonly #progressListeners = new Set<(progress: BootProgress) => void>()
   #slots: Slot[] = []
-  #spareTimer: ReturnType<typeof setTimeout> | null = null
   #unusedTimer: ReturnType<typeof setTimeout> | undefined
   #isDisposed = false
 
-  constructor(open: OpenChannel, onSnapshot: (bytes: Uint8Array) => void = () => {}) {
+  constructor(open: OpenChannel, options: PoolOptions) {
     this.#open = open
-    this.#onSnapshot = onSnapshot
+    this.#options = options
   }
 
   get isDisposed(): boolean {
@@ -44,13 +44,18 @@ export class EnginePool {
     return this.#slots[0]?.ready?.hasLiveRun ?? false
   }
 
+  /** How many engines are open or being opened. */
+  get size(): number {
+    return this.#slots.length
+  }
+
   isReady(index: number): boolean {
     return Boolean(this.#slots[index]?.ready)
   }
 
   /** Returns the engine at this index. Opens it, and any before it, if necessary. `isAwaited`: work is waiting for it. */
   engine(index = 0, isAwaited = true): Promise<Engine> {
-    if (this.#isDisposed) return Promise.reject(new Error('the sandbox has been disposed of'))
+    if (this.#isDisposed) return Promise.reject(new Error('the sandbox has been shut down'))
     while (this.#slots.length <= index) this.#slots.push(this.#newSlot())
     const slot = this.#slots[index]!
     clearTimeout(this.#unusedTimer)
@@ -69,21 +74,12 @@ export class EnginePool {
     }
   }
 
-  prepareSpare(): void {
-    if (this.#slots.length > 1 || this.#spareTimer !== null) return
-    this.#spareTimer = setTimeout(() => {
-      this.#spareTimer = null
-      // Whoever needs the spare will find out why it cannot be opened.
-      this.engine(1, false).catch(() => {})
-    }, SPARE_DELAY_MS)
-  }
-
   /**
    * [K31] Ends the engines once they have finished their jobs, because only that returns all of their memory. The first
    * one is kept for a while if it has done nothing yet.
    */
   release(): void {
-    this.#clearTimers()
+    clearTimeout(this.#unusedTimer)
     const [first] = this.#slots
     const isUnused = first !== undefined && !first.isAwaited && !first.ready?.hasWorked
     this.#retire(this.#slots.splice(isUnused ? 1 : 0))
@@ -99,15 +95,9 @@ export class EnginePool {
       )
   }
 
-  #clearTimers(): void {
-    if (this.#spareTimer !== null) clearTimeout(this.#spareTimer)
-    this.#spareTimer = null
-    clearTimeout(this.#unusedTimer)
-  }
-
   dispose(): void {
     this.#isDisposed = true
-    this.#clearTimers()
+    clearTimeout(this.#unusedTimer)
     for (const { engine } of this.#slots.splice(0))
       engine.then(
         (opened) => opened.close(),
@@ -120,14 +110,28 @@ export class EnginePool {
     const awaited = new Promise<void>((resolve) => (hurry = resolve))
     const hooks = {
       progress: (progress: BootProgress) => this.#progressListeners.forEach((listener) => listener(progress)),
-      snapshot: this.#onSnapshot,
-      lost: (engine: Engine) => void (this.#slots = this.#slots.filter(({ ready }) => ready !== engine)),
+      snapshot: (bytes: Uint8Array) => this.#options.onSnapshot?.(bytes),
+      lost: () => this.#forget(slot),
     }
     const slot: Slot = { engine: Engine.open(this.#open, hooks, awaited), ready: null, isAwaited: false, hurry }
     slot.engine.then(
-      (engine) => (slot.ready = engine),
-      () => (this.#slots = this.#slots.filter((other) => other !== slot)),
+      (engine) => {
+        slot.ready = engine
+        this.#shareBudget()
+      },
+      () => this.#forget(slot),
     )
     return slot
+  }
+
+  #forget(slot: Slot): void {
+    this.#slots = this.#slots.filter((other) => other !== slot)
+    this.#shareBudget()
+  }
+
+  #shareBudget(): void {
+    const { budget } = this.#options
+    if (!budget) return
+    for (const { ready } of this.#slots) ready?.post({ type: 'budget', runId: '', bytes: budget() / this.size })
   }
 }

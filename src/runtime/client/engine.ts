@@ -5,7 +5,7 @@ import type { Channel, OpenChannel } from './channel.ts'
 import { measureProcessorShare } from './processor-share.ts'
 import { Watchdog } from './watchdog.ts'
 
-const HUNG = 'the sandbox stopped responding and was terminated: something ran without ever returning'
+const HUNG = 'the sandbox stopped responding and was terminated: some code never returned'
 
 /** Why an engine is gone: it `hung`, a `busy` computer gave it no time, or its thread has `crashed`. */
 export type EngineFailure = 'hung' | 'busy' | 'crashed'
@@ -26,7 +26,7 @@ interface EngineHooks {
   progress(progress: BootProgress): void
   snapshot(bytes: Uint8Array): void
   /** The engine has failed or been terminated. Its jobs are told afterwards. */
-  lost(engine: Engine): void
+  lost(): void
 }
 
 interface CallOptions {
@@ -139,7 +139,7 @@ export class Engine {
   }
 
   #fail(reason: string, kind: EngineFailure): void {
-    this.#hooks.lost(this)
+    this.#hooks.lost()
     this.#watchdog.watch(false)
     for (const job of [...this.#jobs.values()]) job.failed(reason, kind)
     this.#jobs.clear()

@@ -2,17 +2,23 @@ import { isSameContent as isSameFile } from '../../contract/files.ts'
 import type { CheckRequest, Verdict } from '../../contract/grade.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { CheckListener, Preparation } from '../../contract/runtime.ts'
-import type { LabWithFiles } from '../lab-memory.ts'
+import type { LabWithFiles } from '../memory-plan.ts'
 import { CheckQueue } from './check-queue.ts'
 import type { EnginePool } from './engine-pool.ts'
 import type { Engine, Job } from './engine.ts'
+import { LabDemand } from './lab-demand.ts'
 
 /** [G3] What a device's memory and cores allow. */
 export interface JudgeLimits {
   /** How many engines may share the checks of a lab, in addition to the first one, which runs the visible lab. */
-  judges: (lab: LabWithFiles) => number
-  /** Whether the first engine may have a judge too. It has one on request if there are no others or, by default, while none is open. */
-  canLabEngineJudge?: (lab: LabWithFiles, isRunning: boolean) => boolean
+  judges: (lab: LabWithFiles, neededBytes?: number) => number
+  /** Those engines are started only for a lab whose checks have proved to take this long. By default, they start at once. */
+  slowChecksMs?: number
+  /**
+   * Whether the first of so many engines may have a judge too. It has one on request if there are no others or, by
+   * default, while none is open.
+   */
+  canLabEngineJudge?: (lab: LabWithFiles, isRunning: boolean, engines: number) => boolean
 }
 
 /** Runs a lesson's checks in several engines at once. */
@@ -26,6 +32,7 @@ export class ParallelChecks {
   /** The run ids of each engine's dismissed judges that have not ended yet. */
   readonly #dismissed = new WeakMap<Engine, Set<string>>()
   #lastId = 0
+  #demand = new LabDemand()
 
   constructor(pool: EnginePool, limits: JudgeLimits) {
     this.#pool = pool
@@ -61,8 +68,10 @@ export class ParallelChecks {
     let mayBorrow = world === undefined
     const result: CheckListener['result'] = (one) => {
       listener.result(one)
-      if (mayBorrow && this.#canLabEngineJudge(request)) void this.#borrowLabEngine(queue)
+      if (mayBorrow && this.#canLabEngineJudge(request)) void this.#callForHelp(queue, [0])
       mayBorrow = false
+      // The Check may have turned out to be slow.
+      if (this.#pool.size === 1 && !world) void this.#callForHelp(queue, this.#listFurtherEngines(request, world))
     }
     const verdict = await queue.wait({ names: request.names, listener: { ...listener, result }, findJudges })
     // Whoever asks again without an edit wants the checks to run again.
@@ -70,28 +79,53 @@ export class ParallelChecks {
     return verdict
   }
 
+  /** [K44] How many engines besides the first may work for this lab: those that are open, or that fit its measured need. */
+  countFurtherEngines(lab: LabWithFiles): number {
+    return Math.max(this.#limits.judges(lab, this.#demand.neededBytes), this.#countOpenEngines(lab))
+  }
+
   /** The engines that would share a Check. The lab's own is left to a running lab, unless somebody waits or there is no other. */
   listSpareEngines(run: CheckRequest['run'], isAwaited: boolean): number[] {
-    const further = this.#listFurtherEngines({ run }, undefined)
+    const further = listEngines(this.countFurtherEngines(run))
     return further.length === 0 || ((isAwaited || !this.#pool.hasLiveRun) && this.#canLabEngineJudge({ run }))
       ? [...further, 0]
       : further
   }
 
-  /** A lab that starts in the first engine gets its thread and its memory back from a judge that nobody waits for. */
+  /** A lab that starts in the first engine gets the memory of a judge that nobody waits for, unless both fit. */
   makeRoomForRun(): void {
     const queue = this.#queue
-    if (queue && this.#limits.judges(queue.request.run) === 0) queue.setIdleJudges(null)
+    if (!queue || this.#pool.size > 1) return
+    if (this.#demand.isCrowded || !this.#limits.canLabEngineJudge?.(queue.request.run, true, 1))
+      queue.setIdleJudges(null)
+  }
+
+  /** [K45] The running lab has had to lend its interpreters, so from now on only checks that somebody waits for join it. */
+  leaveLabAlone(): void {
+    this.#demand.isCrowded = true
+    if (this.#pool.size === 1) this.#queue?.setIdleJudges(null)
+  }
+
+  /** The next checks are those of another lab. */
+  forgetLab(): void {
+    this.#demand = new LabDemand()
+  }
+
+  /** The further engines that are open already, as far as the lab's estimate allows them. */
+  #countOpenEngines(lab: LabWithFiles): number {
+    return Math.min(this.#limits.judges(lab), Math.max(this.#pool.size - 1, 0))
   }
 
   /** The handlers of an outside world may remember earlier requests, so they serve one judge at a time. */
   #listFurtherEngines({ run }: Pick<CheckRequest, 'run'>, world: OutsideWorld | undefined): number[] {
-    const length = Math.min(this.#limits.judges(run), world ? 1 : Infinity)
-    return Array.from({ length }, (_one, i) => i + 1)
+    const isSlow = this.#demand.totalMs >= (this.#limits.slowChecksMs ?? 0)
+    const further = isSlow ? this.countFurtherEngines(run) : this.#countOpenEngines(run)
+    return listEngines(Math.min(further, world ? 1 : Infinity))
   }
 
   #canLabEngineJudge({ run }: Pick<CheckRequest, 'run'>, byDefault = false): boolean {
-    return this.#limits.canLabEngineJudge?.(run, this.#pool.hasLiveRun) ?? byDefault
+    if (this.#demand.isCrowded && this.#pool.hasLiveRun) return false
+    return this.#limits.canLabEngineJudge?.(run, this.#pool.hasLiveRun, this.#pool.size || 1) ?? byDefault
   }
 
   #openQueue(request: CheckRequest): CheckQueue {
@@ -107,10 +141,12 @@ export class ParallelChecks {
     this.#queue = null
   }
 
-  async #borrowLabEngine(queue: CheckQueue): Promise<void> {
+  /** Invites these engines in the middle of a Check, if enough of it is left. */
+  async #callForHelp(queue: CheckQueue, engines: number[]): Promise<void> {
     // The results that were already known are told first.
     await Promise.resolve()
-    if (queue.isWorthHelping) await this.#invite(queue, 0, { isAwaited: true, world: undefined }).catch(() => {})
+    if (!queue.isWorthHelping) return
+    for (const index of engines) this.#invite(queue, index, { isAwaited: true, world: undefined }).catch(() => {})
   }
 
   /** Lets an engine share the checks as soon as it is open. */
@@ -121,7 +157,7 @@ export class ParallelChecks {
   ): Promise<void> {
     const engine = await this.#pool.engine(index, isAwaited)
     if (!queue.needsJudge || this.#employers.get(engine)?.queue === queue || (world && queue.judgeCount > 0)) return
-    this.#join(queue, engine, world, index === 0 && this.#limits.judges(queue.request.run) > 0)
+    this.#join(queue, engine, world, index === 0 && this.#listFurtherEngines(queue.request, world).length > 0)
   }
 
   #join(queue: CheckQueue, engine: Engine, world: OutsideWorld | undefined, sharesLabEngine: boolean): void {
@@ -137,11 +173,14 @@ export class ParallelChecks {
       job.isResting = isResting
       engine.updateWatchdog()
     }
+    const demand = this.#demand
+    let assignedAt = 0
     const handlers = queue.join({
       start: (request, seed) =>
         engine.post({ type: 'check', runId, request, hasWorld: world !== undefined, shared: { seed } }),
       assign(place) {
         rest(false)
+        assignedAt = performance.now()
         engine.post({ type: 'next', runId, place })
       },
       sharesLabEngine,
@@ -156,6 +195,9 @@ export class ParallelChecks {
     const job: Job = {
       world,
       message: (message) => {
+        if (message.type === 'collected') demand.checkCount = message.count
+        if (message.type === 'result') demand.addCheck(performance.now() - assignedAt)
+        if (message.type === 'next') demand.addNeed(message.neededBytes ?? 0)
         if (message.type === 'next' && !dismissed.has(runId)) rest(true)
         if (message.type === 'verdict' || message.type === 'failed') {
           leave()
@@ -169,6 +211,8 @@ export class ParallelChecks {
     engine.begin(runId, job)
   }
 }
+
+const listEngines = (further: number): number[] => Array.from({ length: further }, (_one, i) => i + 1)
 
 /** Whether two requests have the same results, whichever of them they ask for and in whatever order. */
 function isSameWork(one: CheckRequest, other: CheckRequest): boolean {

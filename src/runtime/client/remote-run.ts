@@ -7,9 +7,7 @@ import { Inspections } from './inspections.ts'
 import { CheckpointWriter, type CheckpointWriterOptions } from './save-checkpoints.ts'
 
 export interface RunOptions {
-  /** Keep a second engine ready, which takes over when the first one has to be ended. */
-  spare: boolean
-  /** Runs can return to earlier moments. The engine keeps up to 400 MB of checkpoints for this. */
+  /** Runs can return to earlier moments. The engine keeps checkpoints for this. */
   returns?: boolean
   /** Unattended runs report less often. Not for a host, which has other listeners. */
   rests?: boolean
@@ -57,11 +55,8 @@ export async function startRemoteRun(
       else if (message.type === 'resumed') listener.resumed?.(message.refusal)
       else if (message.type === 'starting') listener.starting?.(message.starting)
       else if (message.type === 'inspected') inspections.answer(message)
-      else if (message.type === 'started') {
-        inspections.begin()
-        // A rollout needs the memory for its new pods.
-        if (options.spare && !request.forwardOnly && !request.lab.cluster) pool.prepareSpare()
-      } else if (message.type === 'ended') finish(message.summary)
+      else if (message.type === 'started') inspections.begin()
+      else if (message.type === 'ended') finish(message.summary)
       else if (message.type === 'failed') finish(failedSummary(runId, 'failed', message.message, began))
       else saving?.message(message)
     },

@@ -1,28 +1,25 @@
 import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
-import type { CheckListener, ExecResult, SandboxRuntime, SpareEngine } from '../../contract/runtime.ts'
+import type { CheckListener, ExecResult, RunListener, SandboxRuntime, SpareEngine } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { OpenChannel } from './channel.ts'
 import type { Engine } from './engine.ts'
-import { EnginePool } from './engine-pool.ts'
+import { EnginePool, type PoolOptions } from './engine-pool.ts'
 import { ParallelChecks, type JudgeLimits } from './parallel-checks.ts'
 import { startRemoteRun, type RunOptions } from './remote-run.ts'
 import type { ProbeResult, Recording } from '../../contract/recording.ts'
 import type { RunRequest } from '../../contract/run.ts'
 
 /** Without `judges`, the checks run in a single engine, in pytest's order. */
-interface RemoteOptions extends RunOptions, Partial<JudgeLimits> {
-  /** Called with a snapshot that the engine made for itself, to be stored for the next start. */
-  onSnapshot?: (bytes: Uint8Array) => void
-}
+type RemoteOptions = RunOptions & PoolOptions & Partial<JudgeLimits>
 
 /** Implements the sandbox port over engines in threads or processes of their own. */
-export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): SandboxRuntime {
-  const { judges, canLabEngineJudge } = options
-  const pool = new EnginePool(open, options.onSnapshot)
-  const parallel = judges === undefined ? null : new ParallelChecks(pool, { judges, canLabEngineJudge })
+export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions = {}): SandboxRuntime {
+  const { judges } = options
+  const pool = new EnginePool(open, options)
+  const parallel = judges === undefined ? null : new ParallelChecks(pool, { ...options, judges })
   /** A running lab has its engine to itself, if there can be another one. */
-  const engineFor = (run: RunRequest) => pool.engine(pool.hasLiveRun && judges?.(run) ? 1 : 0)
+  const engineFor = (run: RunRequest) => pool.engine(pool.hasLiveRun && parallel?.countFurtherEngines(run) ? 1 : 0)
   const lastId = { search: 0, exec: 0 }
   const engineAt = (index: number): SpareEngine => ({
     check: async (...args) => checkInOrder(await pool.engine(index), ...args),
@@ -40,9 +37,13 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
 
   return {
     warm: (onProgress) => pool.warm(onProgress),
-    start(...args) {
+    start(request, listener, ...rest) {
       parallel?.makeRoomForRun()
-      return startRemoteRun(pool, options, ...args)
+      const clock: RunListener['clock'] = (state) => {
+        if (state.isLent) parallel?.leaveLabAlone()
+        listener.clock(state)
+      }
+      return startRemoteRun(pool, options, request, { ...listener, clock }, ...rest)
     },
     check: parallel?.check ?? engineAt(0).check,
     ...(parallel && {
@@ -117,7 +118,10 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
     },
 
     exec: engineAt(0).exec,
-    release: () => pool.release(),
+    release() {
+      pool.release()
+      parallel?.forgetLab()
+    },
     dispose: () => pool.dispose(),
   }
 }

@@ -35,7 +35,7 @@ export class CheckpointWriter {
   save(keep: KeepPart, afresh: boolean): Promise<SavedRun> {
     return new Promise((resolve, reject) => {
       if (this.#isOver) throw new Error('the run has ended')
-      if (this.#pending !== null) throw new Error('a checkpoint is being saved already')
+      if (this.#pending !== null) throw new Error('a checkpoint is already being saved')
       this.#pending = { keep, resolve, reject, bytes: 0, stored: Promise.resolve() }
       this.#post({ type: 'save', runId: this.#runId, afresh })
     })

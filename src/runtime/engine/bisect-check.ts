@@ -43,7 +43,7 @@ export async function bisectCheck(
   )
   const broken = check.broken.promise
   const ended = judged.then(({ error }) => {
-    throw new Error(error || 'the judge ended before the search did')
+    throw new Error(error || 'the check ended before the search finished')
   })
   try {
     return await Promise.race([findPointOfNoReturn(check, bounds), ended, broken])

@@ -2,11 +2,9 @@ import type { TimedCommand } from '../../contract/commands.ts'
 import { isMeasurable } from '../../contract/process.ts'
 import type { TravelTarget } from '../../contract/runtime.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
+import { MemoryBudget, type Cache } from '../../process/memory-budget.ts'
 import { estimateSize } from './estimate-size.ts'
-import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
 
-/** A rollout runs old and new pods side by side, and has to fit into a tab all the same. */
-export const CLUSTER_CHECKPOINT_BYTES = 80e6
 /** How many checkpoints there may be. */
 const MAX_CHECKPOINTS = 60
 /** Replaying this many milliseconds of work is preferred to another checkpoint. */
@@ -30,21 +28,26 @@ interface Kept {
  * The checkpoints of a watched run (SPEC C3). They are dense for the recent past and sparser further back. If somebody
  * returned to an earlier moment and continued differently, both branches have checkpoints.
  */
-export class Checkpoints {
+export class Checkpoints implements Cache {
   readonly #realNow: () => number
-  readonly #mostBytes: number
+  readonly #budget: MemoryBudget
   #kept: Kept[] = []
   /** The latest checkpoint on the current branch. */
   #last: Kept | null = null
   /** How many checkpoints contain each part. */
-  readonly #holders = new Map<Uint8Array, number>()
+  readonly #holders = new Map<ArrayBufferView, number>()
   #bytes = 0
   /** The earliest time (ms) for the next checkpoint. */
   #next = 0
 
-  constructor(realNow: () => number, mostBytes = DEFAULT_MEMORY_SETTINGS.checkpointBytes) {
-    this.#mostBytes = mostBytes
+  constructor(realNow: () => number, budget = new MemoryBudget()) {
+    this.#budget = budget
     this.#realNow = realNow
+    budget.add(this, 'checkpoints')
+  }
+
+  dispose(): void {
+    this.#budget.remove(this)
   }
 
   get bytes(): number {
@@ -66,7 +69,7 @@ export class Checkpoints {
   look(world: World, work: number, anyway = false): void {
     const begun = this.#realNow()
     if (!anyway && this.#last !== null && (begun < this.#next || work - this.#last.work < NEAR)) return
-    const checkpoint = world.checkpoint(this.#last?.checkpoint ?? null)
+    const checkpoint = world.checkpoint(this.#last?.checkpoint)
     if (checkpoint === null) return
     this.#add({ checkpoint, before: this.#last, work, own: ownBytes(checkpoint) })
     this.#next = begun + (this.#realNow() - begun) / SHARE
@@ -92,11 +95,14 @@ export class Checkpoints {
       if (holders === 0) this.#bytes += part.byteLength
       this.#holders.set(part, holders + 1)
     }
-    while (this.#kept.length > MAX_CHECKPOINTS || this.#bytes > this.#mostBytes) {
-      const least = this.#leastUseful()
-      if (least === null) return
-      this.#drop(least)
-    }
+    if (this.#kept.length > MAX_CHECKPOINTS) this.dropOne()
+    this.#budget.makeRoom('checkpoints')
+  }
+
+  dropOne(): boolean {
+    const least = this.#last && this.#leastUseful()
+    if (least) this.#drop(least)
+    return least !== null
   }
 
   #drop(kept: Kept): void {
@@ -161,7 +167,7 @@ function keyOf(command: TimedCommand): string {
   return key
 }
 
-function* partsOf({ state, processes }: Checkpoint): Iterable<Uint8Array> {
+function* partsOf({ state, processes }: Checkpoint): Iterable<ArrayBufferView> {
   for (const saved of processes) if (isMeasurable(saved?.image)) yield* saved.image.parts()
   for (const files of Object.values(state.volumes)) yield* Object.values(files)
 }

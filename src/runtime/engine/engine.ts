@@ -8,13 +8,14 @@ import type { SocketNews } from '../../contract/sockets.ts'
 import type { OutsideRequest, OutsideResponse, OutsideWorld } from '../../contract/outside-world.ts'
 import { guessRoutes, listPythonSources } from '../../checks/search/discover/source-routes.ts'
 import { runChecks, type CheckDeps } from '../../checks/grade/run-checks.ts'
-import { createProcessFactory } from '../../process/factory.ts'
+import { createProcessFactory, describeStart } from '../../process/factory.ts'
 import { loadLuaModule } from '../../process/lua.ts'
 import type { Platform } from '../../process/virtual-clocks.ts'
 import type { MachinePool } from '../../process/pool.ts'
 import { withPostgres } from '../../servers/postgres/process.ts'
 import type { ProcessLimits } from '../../process/pyodide-process.ts'
 import { StepCache } from '../../process/step-cache.ts'
+import { UnreadEdits } from '../../process/unread-edits.ts'
 import type { Budget, World } from '../../kernel/index.ts'
 import { newWorld, type NewWorldOptions } from './new-world.ts'
 import { IsolatedServices, type Guests } from './isolated-services.ts'
@@ -36,8 +37,9 @@ import { trackStartProgress } from './start-progress.ts'
 import { RecordedRun } from './debug/recorded-run.ts'
 import type { ReplayDeps } from './debug/replay-process.ts'
 import type { CreateWorld } from './debug/tape.ts'
-import { Housekeeping } from './idle-cleanup.ts'
-import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
+import { Housekeeping } from './housekeeping.ts'
+import { countServers } from './count-servers.ts'
+import { hasRoomForJudge } from '../memory-plan.ts'
 
 const EXEC_LIMITS = { memory: 2048 * 1024 * 1024, ticks: Number.MAX_SAFE_INTEGER, output: 1_000_000_000 }
 /**
@@ -46,6 +48,8 @@ const EXEC_LIMITS = { memory: 2048 * 1024 * 1024, ticks: Number.MAX_SAFE_INTEGER
 const BISECT = { runs: 150, ms: 120_000 }
 /** How many milliseconds the world of a check runs before messages are handled again. */
 const CHECK_SLICE = 50
+/** The same beside a running lab, which has to keep up with the page's frames. */
+const SHARED_SLICE = 10
 /** The least milliseconds between two signs of life. A database's script asks for one with each statement. */
 const BETWEEN_SIGNS = 100
 
@@ -62,6 +66,7 @@ export class Engine {
   readonly #openGuests: (() => Promise<Guests>) | null
   /** Results of all checks so far. Most services are the same in the next check. */
   readonly #steps: StepCache
+  readonly #unreadEdits = new UnreadEdits((spec) => describeStart(this.#pool, spec))
   readonly #housekeeping: Housekeeping
   readonly #judges: Judges
   readonly #controlPlane: LazyControlPlane
@@ -92,8 +97,8 @@ export class Engine {
     this.#pool = pool
     this.#platform = platform
     this.#host = host
-    this.#steps = new StepCache((host.memory ?? DEFAULT_MEMORY_SETTINGS).stepBytes)
-    this.#housekeeping = new Housekeeping(pool, host)
+    this.#steps = new StepCache(pool.budget)
+    this.#housekeeping = new Housekeeping(pool, host, platform.realNow)
     this.#judges = new Judges(pool, platform)
     this.#controlPlane = new LazyControlPlane(() => host.controlPlane())
     this.#sqlite = new SqliteInspector(createProcessFactory(pool, platform, { limits: READER_LIMITS }))
@@ -129,6 +134,9 @@ export class Engine {
     switch (message.type) {
       case 'ping':
         this.#host.post({ type: 'pong', runId: message.runId, nonce: message.nonce })
+        break
+      case 'budget':
+        void this.#housekeeping.setBudget(message.bytes)
         break
       case 'start':
         this.#guard(message.request.runId, () => this.#start(message))
@@ -213,7 +221,8 @@ export class Engine {
   }
 
   async #start(message: Extract<HostMessage, { type: 'start' }>): Promise<void> {
-    const { request, hasWorld, returns = false } = message
+    const { request, hasWorld, returns } = message
+    const { budget } = this.#pool
     const outside = hasWorld ? cachedOutsideWorld(this.#outsideOf(request.runId), () => run.history) : undefined
     const onSocket = (socket: number, news: SocketNews) => {
       if (!run.isReturning) this.#host.post({ type: 'socket', runId: request.runId, socket, news })
@@ -223,7 +232,13 @@ export class Engine {
     const later: ProcessFactory = { ...factory, create: (spec) => factory.create(spec) }
     const makeWorld = (onEvents: (event: LabEvent) => void) =>
       this.#world(request.runId, request, later, onEvents, outside, { onSocket })
-    const run: LiveRun = new LiveRun(request, makeWorld, this.#host, this.#platform.realNow, returns)
+    const run: LiveRun = new LiveRun(
+      request,
+      makeWorld,
+      this.#host,
+      this.#platform.realNow,
+      returns ? budget : undefined,
+    )
     // Only one lab runs at a time. The previous one returns its interpreters first, and commands for the new one wait
     // in it meanwhile.
     this.#run?.stop()
@@ -231,7 +246,7 @@ export class Engine {
     const work = this.#runDone.then(async () => {
       await this.#controlPlane.prepare(request.lab)
       if (!this.#openGuests || !request.apart) return run.run(message.from)
-      const isolated = new IsolatedServices(await this.#openGuests(), request.lab, request.apart)
+      const isolated = new IsolatedServices(await this.#openGuests(), request.lab, request.apart, budget)
       factory = isolated.besideOnce(factory, limitsOf(request))
       return run.run(message.from).finally(() => isolated.close())
     })
@@ -239,8 +254,10 @@ export class Engine {
       () => {},
       () => {},
     )
-    const summary = await work
-    if (this.#run === run) this.#run = null
+    const summary = await work.finally(() => {
+      run.dispose()
+      if (this.#run === run) this.#run = null
+    })
     this.#sqlite.forget()
     this.#host.post({ type: 'ended', runId: run.id, summary })
     void this.#housekeeping.resetLater()
@@ -251,12 +268,16 @@ export class Engine {
    * needs that.
    */
   #factory(request: RunRequest, cache?: StepCache): ProcessFactory {
-    const programs = createProcessFactory(this.#pool, this.#platform, { limits: limitsOf(request) })
-    return withPostgres(
-      cache?.wrap(programs, String(request.limits.memory)) ?? programs,
+    const programs = createProcessFactory(this.#pool, this.#platform, {
+      limits: limitsOf(request),
+      tellsReads: !!cache,
+    })
+    const all = withPostgres(
+      cache ? this.#unreadEdits.wrap(cache.wrap(programs, String(request.limits.memory))) : programs,
       this.#pool.optional.bytes,
       () => this.showLife(),
     )
+    return countServers(all, this.#pool.budget, () => this.#housekeeping.collectIfDue())
   }
 
   /** Loads what the lab needs, and runs `work` with a place for the services that a check keeps separate, if there can be one. */
@@ -266,7 +287,7 @@ export class Engine {
   ): Promise<void> {
     await this.#controlPlane.prepare(request.run.lab)
     if (!this.#openGuests || !request.apart) return work(null)
-    const isolated = new IsolatedServices(await this.#openGuests(), request.run.lab, request.apart)
+    const isolated = new IsolatedServices(await this.#openGuests(), request.run.lab, request.apart, this.#pool.budget)
     await work(isolated).finally(() => isolated.close())
   }
 
@@ -293,13 +314,13 @@ export class Engine {
   }
 
   #check(message: Extract<HostMessage, { type: 'check' }>): Promise<void> {
-    return this.#withIsolation(message.request, (isolated) => this.#checkWith(isolated, message))
+    const work = () => this.#withIsolation(message.request, (isolated) => this.#checkWith(isolated, message))
+    return this.#run?.loan?.during(work, hasRoomForJudge(message.request.run, this.#pool.budget.limit, true)) ?? work()
   }
 
   async #checkWith(isolated: IsolatedServices | null, message: Extract<HostMessage, { type: 'check' }>): Promise<void> {
     const { runId, request, shared } = message
     this.#recorded = null
-    if (this.#run?.makeRoom(this.#host.memory?.largestBesideCheck ?? Infinity)) await this.#runDone
     const outside = message.hasWorld ? this.#outsideOf(runId) : undefined
     await this.#pool.pieces?.waitForCommon()
     const post = this.#host.post
@@ -387,7 +408,7 @@ export class Engine {
     const outside = hasWorld ? this.#outsideOf(runId) : undefined
     const deps: ReplayDeps = {
       factory: (limits) => createProcessFactory(this.#pool, this.#platform, { limits }),
-      turn: async () => (this.#platform.realNow() - this.#turnedAt > CHECK_SLICE ? this.#turn() : undefined),
+      turn: async () => (this.#isTurnDue() ? this.#turn() : undefined),
       isCancelled: () => this.#cancelled.has(runId),
     }
     const createWorld: CreateWorld = (onEvents, wrap) =>
@@ -438,7 +459,7 @@ export class Engine {
         this.#nexts.delete(runId)
         resolve(place)
       })
-      this.#host.post({ type: 'next', runId })
+      this.#host.post({ type: 'next', runId, neededBytes: this.#pool.budget.needed })
     })
   }
 
@@ -447,18 +468,24 @@ export class Engine {
     const runUntil = world.runUntil.bind(world)
     world.runUntil = async (t: number, budget: Budget = {}) => {
       for (;;) {
-        const due = () => this.#platform.realNow() - this.#turnedAt > CHECK_SLICE
         let sliced = false
-        const stop = () => (budget.stop?.() ? true : (sliced = due()))
+        const stop = () => (budget.stop?.() ? true : (sliced = this.#isTurnDue()))
         const result = await runUntil(t, { ...budget, stop })
-        if (due()) await this.#turn()
+        if (this.#isTurnDue()) await this.#turn()
         if (result !== 'budget' || !sliced) return result
       }
     }
     return world
   }
 
+  #isTurnDue(): boolean {
+    return this.#platform.realNow() - this.#turnedAt > (this.#run ? SHARED_SLICE : CHECK_SLICE)
+  }
+
   async #turn(): Promise<void> {
+    // No estimate foresees forked workers or further pods.
+    if (this.#pool.isCrowded) this.#run?.loan?.crowd()
+    this.#housekeeping.collectIfFull()
     await this.#host.turn()
     this.#turnedAt = this.#platform.realNow()
   }

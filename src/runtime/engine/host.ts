@@ -1,6 +1,5 @@
 import type { ControlPlane } from '../../contract/cluster.ts'
 import type { EngineMessage } from '../../contract/runtime.ts'
-import type { MemorySettings } from './memory-settings.ts'
 
 /**
  * The functions of the thread in which the engine runs. Times are real milliseconds. They only pace a run, which never
@@ -16,6 +15,4 @@ export interface EngineHost {
   controlPlane(): Promise<ControlPlane>
   /** Milliseconds between two clock messages while nothing happens. By default as often as a page draws. */
   frame?: number
-  /** Set if memory is to be returned while the engine lives. */
-  memory?: MemorySettings
 }

@@ -30,7 +30,7 @@ export async function inspect(
     const files = world.withVolumeFiles(p, handle?.files?.() ?? filesLeft(state!.left))
     const contents = await sqlite.inspect(process, files, table)
     if (state!.phase === 'running') return contents
-    const left = contents.databases.length > 0 ? 'This is what it has left.' : 'It has left no SQLite file.'
+    const left = contents.databases.length > 0 ? 'This is the data that it left.' : 'It left no SQLite file.'
     return { ...contents, notice: [stopped.error, left, contents.notice ?? ''].join(' ').trim() }
   }
 

@@ -1,5 +1,6 @@
 import { listProcessNames, type Lab } from '../../contract/lab.ts'
 import type { ProcessFactory, ProcessSpec } from '../../contract/process.ts'
+import { MemoryBudget } from '../../process/memory-budget.ts'
 import type { ProcessLimits } from '../../process/pyodide-process.ts'
 import { StepCache } from '../../process/step-cache.ts'
 
@@ -14,9 +15,12 @@ export interface Guests {
 export class IsolatedServices {
   readonly #guests: Guests
   readonly #names: ReadonlySet<string>
-  readonly #steps = new StepCache()
+  readonly #budget: MemoryBudget
+  readonly #steps: StepCache
 
-  constructor(guests: Guests, lab: Lab, names: readonly string[]) {
+  constructor(guests: Guests, lab: Lab, names: readonly string[], budget = new MemoryBudget()) {
+    this.#budget = budget
+    this.#steps = new StepCache(budget)
     this.#guests = guests
     this.#names = new Set(lab.services.filter(({ name }) => names.includes(name)).flatMap(listProcessNames))
   }
@@ -45,6 +49,7 @@ export class IsolatedServices {
   }
 
   close(): Promise<void> {
+    this.#budget.remove(this.#steps)
     return this.#guests.close()
   }
 }

@@ -5,15 +5,14 @@ import type { RunRequest } from '../../contract/run.ts'
 import { isConnectionEvent, matchesBreakpoint, type Stop } from '../../contract/breakpoint.ts'
 import type { ClockState, TravelTarget, RunSummary } from '../../contract/runtime.ts'
 import type { World } from '../../kernel/index.ts'
-import { CLUSTER_CHECKPOINT_BYTES } from './checkpoints.ts'
+import type { MemoryBudget } from '../../process/memory-budget.ts'
 import type { EngineHost } from './host.ts'
 import { inspect } from './inspect.ts'
+import { Loan } from './loan.ts'
 import { resume, type Parts } from './saved/resume.ts'
 import { Saver } from './saved/saver.ts'
 import type { SqliteInspector } from './sqlite/inspector.ts'
 import { TimeTravel } from './time-travel.ts'
-import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
-import { labMemory } from '../lab-memory.ts'
 
 /** Part of the summary of a run that was stopped because a check needed its memory. */
 const MADE_ROOM = { reason: 'made-room', detail: 'the checks needed its memory' }
@@ -48,10 +47,14 @@ const MAX_STEPS_PER_EVENT = 10_000
 const MAX_SLICE_NS = 16e9
 /** For this many ms after a command or the start of a service, somebody is presumably waiting for the result. */
 const AWAITED = 250
+/** For this many ms after a check, a lab leaves its interpreters to the next one, unless somebody wants it to act. */
+const NEXT_CHECK = 500
 
 /** Runs a lab that somebody watches. It paces virtual time by the wall clock and applies commands between two steps. */
 export class LiveRun {
   readonly id: string
+  /** Null for a run that cannot return to a moment, such as a sitting. */
+  readonly loan: Loan | null
   readonly #request: RunRequest
   readonly #world: World
   readonly #saver: Saver
@@ -81,6 +84,7 @@ export class LiveRun {
   #lastTelling = -1
   #stopping = false
   #makesRoom = false
+  #isLent = false
   #events: LabEvent[] = []
   #clockSent = ''
   #clockSentAt = -Infinity
@@ -91,12 +95,13 @@ export class LiveRun {
   #awaitedUntil = 0
   #wake: () => void = () => {}
 
+  /** `budget`: for the checkpoints, if the run can return to earlier moments. */
   constructor(
     request: RunRequest,
     makeWorld: (onEvents: (event: LabEvent) => void) => World,
     host: EngineHost,
     realNow: () => number,
-    returns = false,
+    budget?: MemoryBudget,
   ) {
     this.id = request.runId
     this.#request = request
@@ -113,9 +118,8 @@ export class LiveRun {
       if (!isConnectionEvent(event)) this.#lastTelling = event.seq
       if (this.#stopsAt(event)) this.#stoppedAt ??= event.seq
     })
-    const { checkpointBytes } = host.memory ?? DEFAULT_MEMORY_SETTINGS
-    const mostBytes = request.lab.cluster ? Math.min(checkpointBytes, CLUSTER_CHECKPOINT_BYTES) : checkpointBytes
-    this.#timeTravel = returns ? new TimeTravel(this.#world, realNow, mostBytes) : null
+    this.#timeTravel = budget ? new TimeTravel(this.#world, realNow, budget) : null
+    this.loan = budget ? new Loan(() => this.#wake()) : null
     this.#saver = new Saver(this.#world, request, (message) => {
       // The listener stores its log and its clock with the checkpoint, so neither may be behind it.
       if (message.type === 'saved') {
@@ -188,11 +192,10 @@ export class LiveRun {
     this.#wake()
   }
 
-  /** [K30] Stops the lab if it is too large to run beside a check, but never a sitting's. Returns whether it does. */
-  makeRoom(mostMb: number): boolean {
-    this.#makesRoom = !this.#collects && labMemory(this.#request) > mostMb
-    if (this.#makesRoom) this.stop()
-    return this.#makesRoom
+  /** Called once the run has ended, however it did. */
+  dispose(): void {
+    this.#timeTravel?.dispose()
+    this.loan?.grant()
   }
 
   stop(): void {
@@ -226,6 +229,7 @@ export class LiveRun {
       const quiet = this.#quietMs()
       if (quiet === 0) this.#flush()
       this.#timeTravel?.worked(this.#realNow() - begun, begun < this.#awaitedUntil)
+      if (this.loan?.isWanted && !this.#stopping && !world.ended) await this.#lend(this.loan)
       if (this.#stopping) world.stop()
       if (!world.ended) await (this.#saveSome() ? this.#host.turn() : this.#rest(quiet))
     }
@@ -235,6 +239,30 @@ export class LiveRun {
     const summary = this.#summary()
     world.dispose()
     return this.#makesRoom ? { ...summary, ...MADE_ROOM } : summary
+  }
+
+  /** [K45] Stands still while checks use the interpreters, and then continues where it was. Commands wait meanwhile. */
+  async #lend(loan: Loan): Promise<void> {
+    this.#flush()
+    const comeBack = this.#timeTravel!.suspend()
+    if (comeBack === null) {
+      this.#makesRoom = this.#stopping = true
+      return
+    }
+    this.#isLent = true
+    this.#tellClock()
+    loan.grant()
+    while (loan.isWanted && !this.#stopping) {
+      await this.#sleep(Infinity)
+      if (!loan.isWanted && this.#acts.length === 0) await this.#sleep(NEXT_CHECK)
+    }
+    this.#isLent = false
+    if (this.#stopping) return
+    loan.recall()
+    this.#told = this.#world.log.length
+    await comeBack(() => (this.#stopping ? null : this.#host.turn()))
+    this.#told = 0
+    this.#anchorHere()
   }
 
   async #resume(from: Parts): Promise<boolean> {
@@ -353,10 +381,13 @@ export class LiveRun {
 
   /** Waits until there is something to do: the next event at this pace, a frame, or a command. */
   async #rest(quiet: number): Promise<void> {
-    const awaited = this.#acts.length > 0 || this.#stopping || this.#singleSteps.length > 0
+    const awaited = this.#acts.length > 0 || this.#stopping || this.#singleSteps.length > 0 || this.loan?.isWanted
     const ms = awaited ? 0 : Math.min(this.#restMs(), quiet || Infinity)
     if (quiet === 0 && (ms >= MIN_SLEEP_MS || this.#realNow() - this.#clockSentAt >= FRAME)) this.#tellClock()
-    if (ms < MIN_SLEEP_MS) return this.#host.turn()
+    return ms < MIN_SLEEP_MS ? this.#host.turn() : this.#sleep(ms)
+  }
+
+  async #sleep(ms: number): Promise<void> {
     const sleep = this.#host.sleep(ms)
     this.#wake = sleep.wake
     await sleep.done
@@ -394,6 +425,7 @@ export class LiveRun {
       idle: this.#world.nextTime() === null,
       ...(this.#did === undefined ? {} : { did: this.#did }),
       ...(this.#stoppedAt === undefined ? {} : { stoppedAt: this.#stoppedAt }),
+      ...(this.#isLent && { isLent: true }),
     }
     const text = JSON.stringify(clock)
     if (text !== this.#clockSent) this.#host.post({ type: 'clock', runId: this.id, clock })

@@ -43,7 +43,7 @@ export async function runProgram(
   await world.runUntil(Infinity)
   const ended = world.ended
   world.dispose()
-  return exit ?? { code: 124, detail: ended?.detail ?? 'it waits for something that never comes' }
+  return exit ?? { code: 124, detail: ended?.detail ?? 'it is waiting for something that will never happen' }
 }
 
 function soloRequest(

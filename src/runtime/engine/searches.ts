@@ -71,9 +71,7 @@ export const createSearches = (deps: SearchDeps): Searches => ({
       )
       if (problem !== null) throw new NotFound(problem)
       if (coverage.left > 0)
-        throw new Unfinished(
-          `the lab has tried ${coverage.run} orders of events, which is its limit, and more are possible`,
-        )
+        throw new Unfinished(`the lab reached its limit of ${coverage.run} orders of events before trying them all`)
     })
   },
 

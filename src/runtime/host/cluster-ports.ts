@@ -75,6 +75,6 @@ export class ClusterPorts {
 }
 
 function refusalOf({ service, published }: Address, why: Refusal): string {
-  const reason = why === 'taken' ? 'is in use by another program' : 'may not be opened by this user'
-  return `Port ${published} of this machine ${reason}, so the Service ${service} cannot be reached there. Give the Service another port, or start the host with --any-port.`
+  const reason = why === 'taken' ? 'is in use by another program' : 'cannot be opened by this user'
+  return `Port ${published} on this computer ${reason}, so the Service ${service} cannot be reached there. Give the Service another port, or start the host with --any-port.`
 }

@@ -96,7 +96,7 @@ function serve(runtime: JoinableRuntime, line: WebSocket): void {
   })
   line.on('message', (data, isBinary) => {
     const message = isBinary ? null : readText(String(data))
-    if (message === null) line.close(1003, 'messages are JSON texts')
+    if (message === null) line.close(1003, 'messages must be JSON')
     else served.receive(message)
   })
   line.on('close', () => served.gone())
@@ -104,7 +104,7 @@ function serve(runtime: JoinableRuntime, line: WebSocket): void {
 }
 
 const EXPLAINED =
-  'This is the control port of a Faultline host. The page connects to it by the address that the host has printed;\nthe services of the lab are at their own ports.\n'
+  "This is the control port of a Faultline host. The page connects to it through the address that the host printed.\nThe lab's services have their own ports.\n"
 
 function answer(request: IncomingMessage, response: ServerResponse, bridge: string | undefined): void {
   const headers = { 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' }

@@ -31,18 +31,18 @@ export class PortRefused extends Error {
   constructor(port: number, service: string, { file, source }: { file: string; source: string }, why: Refusal) {
     const at = publishedLine(source, service, port)
     const where = at === null ? `${service} publishes it` : `${service} publishes it (${file}:${at.line}: ${at.text})`
-    const reason = why === 'taken' ? 'is in use by another program' : 'may not be opened by this user'
-    super(`Port ${port} of this machine ${reason}, and ${where}. ${wayOut(port, why, file)}`)
+    const reason = why === 'taken' ? 'is in use by another program' : 'cannot be opened by this user'
+    super(`Port ${port} on this computer ${reason}, but ${where}. ${wayOut(port, why, file)}`)
     this.code = why === 'taken' ? 'port-taken' : 'port-forbidden'
   }
 }
 
 function wayOut(port: number, why: Refusal, file: string): string {
   // The ports of a SAM template are chosen by the lab.
-  if (file === '') return 'Start the host with --any-port, which takes a free port and names it.'
+  if (file === '') return 'Start the host with --any-port, which picks a free port and prints it.'
   const other = port + 10_000 > 65_535 ? port - 10_000 : port + 10_000
   const first = why === 'taken' ? 'Stop that program, write' : 'Write'
-  return `${first} another number on the left, such as "${other}:...", or start the host with --any-port, which takes a free port and names it.`
+  return `${first} a different host port, such as "${other}:...", or start the host with --any-port, which picks a free port and prints it.`
 }
 
 function composeIn(files: RunRequest['files']): { file: string; source: string } {

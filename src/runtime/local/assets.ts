@@ -3,18 +3,18 @@ import { decompressSiteFile } from '../../lib/decompress.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { isManifestOutdated, retryUnlessUpdated, tabManifest, verifyHash } from '../../lib/site-download.ts'
 import { buildVersionedUrl, leftOutMessage } from '../../lib/site-file.ts'
-import { isSplitArchive } from '../../process/archive-pieces.ts'
-import { MORE_FILE, LAZY_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
+import { MORE_FILE, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
 import { Download } from './download.ts'
+import { FirstFiles, type Part } from './first-files.ts'
 import { PieceDownloads } from './piece-downloads.ts'
 import { loadCachedSnapshot } from './snapshot-cache.ts'
+import { StoredFiles } from './stored-files.ts'
 
 /** All files for the frame's worker. They are Blobs, so that sending them copies nothing on the page's thread. */
 export interface SandboxAssets {
   worker: Promise<string>
   manifest: Promise<ImageManifest>
-  /** The files that an engine needs first: some or all one by one, and the others packed together. */
-  first: Promise<{ parts: Part[]; packed?: Download }>
+  first: Promise<FirstFiles>
   /** The memory image for programs that need more, such as pytest. It is fetched on the first call and kept. */
   more(): Promise<Part[]>
   pieces: Promise<PieceDownloads>
@@ -22,38 +22,32 @@ export interface SandboxAssets {
   rare(path: string): Promise<Part>
 }
 
-export interface Part {
-  name: string
-  blob: Promise<Blob>
-}
-
 /** Downloads the sandbox image from `base`. */
 export function downloadAssets(base: string, onProgress: (progress: BootProgress) => void): SandboxAssets {
   const worker = get(`${base}worker.js`, { cache: 'no-cache' }).then((response) => response.text())
   const manifest = tabManifest<ImageManifest>(base, get)
-  const first = manifest.then(async (known) => {
-    const kept = await loadCachedSnapshot(known)
-    const own = kept ? [{ name: 'snapshot', blob: Promise.resolve(kept) }] : []
-    if (known.first) return { parts: own, packed: downloadPacked(base, known.first, onProgress) }
-    const files = [
-      ...known.files.filter(
-        (file) =>
-          !isSplitArchive(file.path) &&
-          !(LAZY_ARCHIVES as readonly string[]).includes(file.path) &&
-          file.path !== MORE_FILE,
-      ),
-      ...known.libs,
-    ]
-    // The largest file is requested first. The others arrive before it is complete.
-    const parts = fetchAll(base, kept || !known.snapshot ? files : [known.snapshot, ...files], onProgress)
-    return { parts: [...parts, ...own] }
+  const stored = new StoredFiles(base, manifest)
+  const first = manifest.then((known) => {
+    const packed = known.first
+    return new FirstFiles(known, {
+      stored,
+      ownSnapshot: loadCachedSnapshot(known),
+      download: (files) => fetchAll(base, files, onProgress),
+      downloadPacked: packed && (() => downloadPacked(base, packed, onProgress)),
+    })
   })
-  const pieces = manifest.then(
-    (known) =>
-      new PieceDownloads(known, (piece) =>
-        piece.isCommon ? fetchAll(base, [piece], () => {})[0]!.blob : download(base, piece),
-      ),
-  )
+  /** [K50] `isUsual`: every lab or check needs the file, so it is hashed only to be stored. */
+  const obtain = async (file: ImageFile, isUsual = false): Promise<Blob> => {
+    const found = await stored.find(file)
+    if (found) {
+      // [K5] The page follows its resources to learn what labs need offline, and this one is not requested.
+      performance.mark(base + buildVersionedUrl(file))
+      return found
+    }
+    const content = await (isUsual ? fetchAll(base, [file], () => {})[0]!.blob : download(base, file))
+    return (await stored.add(file, async () => (isUsual ? verifyHash(file, content) : content))) ?? content
+  }
+  const pieces = manifest.then((known) => new PieceDownloads(known, (piece) => obtain(piece, piece.isCommon)))
   // Errors are reported to those who await a part. Without this line, the failure of a part that nobody awaits would be
   // an unhandled rejection.
   for (const part of [worker, manifest, first, pieces]) part.catch(() => {})
@@ -66,11 +60,7 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
     pieces,
     more: () =>
       (more ??= manifest.then(({ files }) =>
-        fetchAll(
-          base,
-          files.filter(({ path }) => path === MORE_FILE),
-          () => {},
-        ),
+        files.filter(({ path }) => path === MORE_FILE).map((file) => ({ name: file.path, blob: obtain(file, true) })),
       )),
     rare(path) {
       const fetched =
@@ -79,7 +69,7 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
           .then(async (known) => {
             const file = [...known.files, ...known.optional].find((file) => file.path === path)
             if (!file) throw new Error(`This site's sandbox has no ${path}.`)
-            return { name: path, blob: Promise.resolve(await download(base, file)) }
+            return { name: path, blob: Promise.resolve(await obtain(file)) }
           })
           .catch((error: unknown) => {
             rare.delete(path)

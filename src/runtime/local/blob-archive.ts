@@ -1,11 +1,21 @@
-import type { Archive } from '../../process/archive-pieces.ts'
+import { scatteredArchive, type Archive } from '../../process/archive-pieces.ts'
+
+/** Large enough that a package takes few reads, each of which takes the browser a millisecond or more. */
+export const BLOCK = 512 * 1024
 
 /**
- * An archive that stays in its blob until it is first read, because a lab reads few of them. From then on this thread
- * keeps a copy: a read from a blob takes the browser milliseconds, and every start imports the same modules again.
- * `read` must return at once.
+ * [K51] An archive that stays in its blob, because a lab reads little of it. This thread keeps a copy of each block
+ * that has been read, since every start imports the same modules again. `read` must return at once.
  */
-export function blobArchive(length: number, read: () => Uint8Array): Archive {
-  let bytes: Uint8Array | undefined
-  return { length, subarray: (from, to) => (bytes ??= read()).subarray(from, to) }
+export function blobArchive(length: number, read: (from: number, to: number) => Uint8Array): Archive {
+  const blocks: Uint8Array[] = []
+  return scatteredArchive(length, (target, from) => {
+    const to = from + target.length
+    for (let at = from; at < to;) {
+      const index = Math.floor(at / BLOCK)
+      const start = index * BLOCK
+      target.set((blocks[index] ??= read(start, start + BLOCK)).subarray(at - start, to - start), at - from)
+      at = start + BLOCK
+    }
+  })
 }

@@ -8,11 +8,11 @@ type Scope = Partial<Pick<typeof globalThis, 'WebAssembly' | 'Worker' | 'Promise
  * unless a setting disables them.
  */
 const NEEDS: readonly (readonly [name: string, purpose: string, isThere: (scope: Scope) => boolean])[] = [
-  ['WebAssembly', 'in which Python runs', ({ WebAssembly }) => typeof WebAssembly === 'object'],
-  ['workers', 'in which labs run beside the page', ({ Worker }) => typeof Worker === 'function'],
+  ['WebAssembly', 'which Python runs in', ({ WebAssembly }) => typeof WebAssembly === 'object'],
+  ['workers', 'which run labs in the background', ({ Worker }) => typeof Worker === 'function'],
   [
     'promise integration for WebAssembly (JSPI)',
-    'with which Python code can wait',
+    'which lets Python code pause and resume',
     ({ WebAssembly }) => WebAssembly !== undefined && 'Suspending' in WebAssembly,
   ],
   [
@@ -32,7 +32,7 @@ export function checkBrowserSupport(scope: Scope): RuntimeUnavailable | null {
     ? null
     : new RuntimeUnavailable(
         'unsupported',
-        `It has no ${need[0]}, ${need[1]}.`,
-        `Reading and editing work. ${versionAdvice(scope.navigator)} Labs can also run on your computer.`,
+        `The browser lacks ${need[0]}, ${need[1]}.`,
+        `You can still read and edit. ${versionAdvice(scope.navigator)} Labs can also run on your computer.`,
       )
 }

@@ -7,16 +7,15 @@ import { reportUpdate, SiteUpdated, UPDATED } from '../../lib/site-update.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import { checkBrowserSupport } from './browser-support.ts'
-import { downloadAssets, type Part, type SandboxAssets } from './assets.ts'
+import { downloadAssets, type SandboxAssets } from './assets.ts'
 import { compressor } from './compress.ts'
-import type { Download } from './download.ts'
+import type { Packed, Part } from './first-files.ts'
 import { openFrame } from './frame.ts'
-import { canLabEngineJudge, judgeCount } from './judge-count.ts'
+import type { UnpackedMessage } from './sandbox-files.ts'
 import { cacheSnapshot } from './snapshot-cache.ts'
 import { abortChecksOnUpdate } from './abort-on-update.ts'
-import { hasLittleMemory, isMemoryUnknown, isSavingData } from '../../lib/device.ts'
-import { LOW_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
-import { labMemory } from '../lab-memory.ts'
+import { hasLittleMemory, hasMuchMemory, isMemoryUnknown, isSavingData } from '../../lib/device.ts'
+import { BUDGETS, countFurtherEngines, hasRoomForJudge } from '../memory-plan.ts'
 
 /** [K26] What the page knows about this computer's memory and load. */
 interface DeviceRecord {
@@ -30,8 +29,13 @@ interface DeviceRecord {
 
 /** Until then, or until the first Check has ended, the connection is left to what the learner is waiting for. */
 const REST_AFTER_MS = 30_000
+/**
+ * [G3] How long checks have to take to be worth another engine, where memory is scarce and where it is not. The estimate
+ * comes from their first run, which takes about three times as long as later ones.
+ */
+const SLOW_CHECKS_MS = { scarce: 12_000, plentiful: 3000 }
 
-const KILLED = machineFailure('The browser ended the sandbox. Close other tabs and programs to free memory.').message
+const KILLED = machineFailure('The browser stopped the sandbox. Close other tabs and programs to free memory.').message
 const REFUSED = outOfMemory().message
 
 const NO_RECORD: DeviceRecord = {
@@ -104,6 +108,7 @@ export function createLocalRuntime(
         // If the manifest is missing, there is no sandbox at all.
         const manifest = await assets.manifest
         const pieces = await assets.pieces
+        const first = await assets.first
         const frame = await openFrame(await assets.worker, fail, killed)
         const { port, isStalled } = frame
         const unsubscribe = pieces.subscribe((name, blob) => port.postMessage({ type: 'part', name, blob }))
@@ -126,8 +131,9 @@ export function createLocalRuntime(
               .catch(failDownload)
           restSent = true
         }
-        port.onmessage = (event: MessageEvent<EngineMessage>) => {
+        port.onmessage = (event: MessageEvent<EngineMessage | UnpackedMessage>) => {
           const message = event.data
+          if (message.type === 'unpacked') return void first.keep(message.name, message.blob)
           if (failureIn(message) === REFUSED) memory.ranOut('refused')
           if (message.type === 'progress') {
             onProgress(message)
@@ -143,6 +149,8 @@ export function createLocalRuntime(
               busy: (isBusy) => memory.busy((busyEngines += isBusy ? 1 : -1) > 0),
             })
           } else if (message.type === 'failed' && !ready) {
+            // The browser may have deleted the stored files, so the next engine looks for them again.
+            if (downloading === assets) downloading = null
             remove()
             fail(message.message)
           } else if (message.type === 'rare') {
@@ -159,8 +167,8 @@ export function createLocalRuntime(
         void awaited.then(() => {
           if (!ready) port.postMessage({ type: 'hurry' })
         })
-        port.postMessage({ type: 'manifest', manifest, isFrugal: isFrugal() })
-        const { parts, packed } = await assets.first
+        port.postMessage({ type: 'manifest', manifest })
+        const { parts, packed } = await first.delivery
         await sendParts(port, parts)
         if (packed) await sendPacked(port, packed)
         // The engine starts meanwhile.
@@ -169,21 +177,23 @@ export function createLocalRuntime(
       begin().catch(failDownload)
     })
 
+  const budget = (): number => (isFrugal() ? BUDGETS.small : hasMuchMemory(navigator) ? BUDGETS.large : BUDGETS.usual)
   let build: Promise<string> | undefined
   const runtime = createRemoteRuntime(open, {
     // It is asked only once an engine is open.
     saving: { build: () => (build ??= buildOf(downloading!)), compress: compressor() },
-    get spare() {
-      return !isFrugal()
-    },
     returns: true,
     rests: true,
-    judges: (lab) => (isFrugal() ? 0 : judgeCount(lab, navigator)),
-    // [G4] Firefox and Safari get the frugal settings only because they do not report their memory.
-    canLabEngineJudge: (lab, isRunning) =>
-      isFrugal()
-        ? isMemoryUnknown(navigator) && !memory.hasRunOut() && labMemory(lab) <= LOW_MEMORY_SETTINGS.largestBesideCheck
-        : canLabEngineJudge(lab, navigator, isRunning),
+    budget,
+    slowChecksMs: SLOW_CHECKS_MS[hasMuchMemory(navigator) ? 'plentiful' : 'scarce'],
+    judges: (lab, needed) =>
+      isFrugal() ? 0 : countFurtherEngines(lab, budget(), navigator.hardwareConcurrency, needed),
+    canLabEngineJudge(lab, isRunning, engines) {
+      // [G4] Firefox and Safari get the frugal settings only because they do not report their memory.
+      if (isFrugal() && (memory.hasRunOut() || !isMemoryUnknown(navigator))) return false
+      // A single judge without a running lab takes no more than Check would.
+      return (engines === 1 && !isRunning && !isFrugal()) || hasRoomForJudge(lab, budget() / engines, isRunning)
+    },
     onSnapshot: (bytes) => {
       void downloading?.manifest.then((manifest) => cacheSnapshot(manifest, bytes))
     },
@@ -210,7 +220,7 @@ async function sendParts(port: MessagePort, parts: Part[]): Promise<void> {
 }
 
 /** Sends the packed files while they arrive, so that the engine can unpack and compile them meanwhile. */
-async function sendPacked(port: MessagePort, packed: Download): Promise<void> {
-  for await (const bytes of packed.chunks()) port.postMessage({ type: 'packed', bytes })
-  port.postMessage({ type: 'packed', bytes: null })
+async function sendPacked(port: MessagePort, { download, isWanted }: Packed): Promise<void> {
+  for await (const bytes of download.chunks()) port.postMessage({ type: 'packed', bytes })
+  port.postMessage({ type: 'packed', bytes: null, isWanted: await isWanted })
 }

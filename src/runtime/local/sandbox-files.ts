@@ -9,13 +9,20 @@ import { machineFailure } from '../../contract/machine-failure.ts'
  * waiting.
  */
 type PartMessage =
-  | { type: 'manifest'; manifest: ImageManifest; isFrugal: boolean }
+  | { type: 'manifest'; manifest: ImageManifest }
   | { type: 'part'; name: string; blob: Blob }
-  /** The next chunk of the packed files; null at their end. */
-  | { type: 'packed'; bytes: Uint8Array | null }
+  /** The next chunk of the packed files; null at their end. `isWanted`: the page would store them unpacked. */
+  | { type: 'packed'; bytes: Uint8Array | null; isWanted?: boolean }
   /** A part that could not be fetched. It may be requested again. */
   | { type: 'lost'; name: string; reason: string }
   | { type: 'hurry' }
+
+/** [K50] A file that the engine has unpacked, for the page to store. */
+export interface UnpackedMessage {
+  type: 'unpacked'
+  name: string
+  blob: Blob
+}
 
 /** Only workers have it. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer }
@@ -28,10 +35,11 @@ export class SandboxFileStore {
   readonly #manifest = Promise.withResolvers<ImageManifest>()
   readonly #begun = Promise.withResolvers<Uint8Array<ArrayBuffer>>()
   #packed: ReadableStreamDefaultController<Uint8Array> | null = null
+  #unpacking: Promise<void> | null = null
+  readonly #unpacked = new Map<string, Uint8Array<ArrayBuffer>>()
+  #isWanted = false
   #hasKeptSnapshot = false
   hurried = false
-  /** Known once the manifest is. */
-  isFrugal = false
 
   get manifest(): Promise<ImageManifest> {
     return this.#manifest.promise
@@ -40,8 +48,7 @@ export class SandboxFileStore {
   /** Handles a message. Returns false if it is not one of these. */
   take(message: PartMessage | { type: string }): boolean {
     if (message.type === 'manifest') {
-      const { manifest, isFrugal } = message as Extract<PartMessage, { type: 'manifest' }>
-      this.isFrugal = isFrugal
+      const { manifest } = message as Extract<PartMessage, { type: 'manifest' }>
       this.#manifest.resolve(manifest)
     } else if (message.type === 'part') {
       const { name, blob } = message as Extract<PartMessage, { type: 'part' }>
@@ -57,7 +64,7 @@ export class SandboxFileStore {
         part.reject(isLeftOut ? new Error(reason) : machineFailure(reason))
       })
       this.#here.delete(name)
-    } else if (message.type === 'packed') this.#unpack((message as Extract<PartMessage, { type: 'packed' }>).bytes)
+    } else if (message.type === 'packed') this.#unpack(message as Extract<PartMessage, { type: 'packed' }>)
     else if (message.type === 'hurry') this.hurried = true
     else return false
     return true
@@ -75,17 +82,20 @@ export class SandboxFileStore {
     return bytes
   }
 
-  /** Like `bytes`, but this thread gets its copy only when the file is read. */
+  /** Like `bytes`, but this thread gets a copy only of what is read. */
   async archive(name: string): Promise<Archive> {
     const part = await this.#part(name).promise
     return part instanceof Blob
-      ? blobArchive(part.size, () => new Uint8Array(new FileReaderSync().readAsArrayBuffer(part)))
+      ? blobArchive(
+          part.size,
+          (from, to) => new Uint8Array(new FileReaderSync().readAsArrayBuffer(part.slice(from, to))),
+        )
       : part
   }
 
   /** The snapshot, and a promise for its pages: a packed snapshot is available before they have arrived. */
   async snapshot(): Promise<{ bytes: Uint8Array<ArrayBuffer>; arriving: Promise<void> }> {
-    const whole = this.bytes(SNAPSHOT)
+    const whole = this.consume(SNAPSHOT)
     const bytes = await Promise.race([this.#begun.promise, whole])
     return { bytes, arriving: whole.then(() => {}) }
   }
@@ -95,19 +105,35 @@ export class SandboxFileStore {
     return import(/* @vite-ignore */ URL.createObjectURL(source)) as Promise<Record<string, unknown>>
   }
 
-  #unpack(bytes: Uint8Array | null): void {
+  /**
+   * [K43] Frees the decoder's dictionary, which is as large as all packed files, once they have been unpacked. Then it
+   * gives the files to the page, so that no later engine has to unpack them.
+   */
+  async finishUnpacking(collectGarbage: () => void, post: (message: UnpackedMessage) => void): Promise<void> {
+    await this.#unpacking?.then(collectGarbage)
+    if (this.#isWanted)
+      for (const [name, bytes] of this.#unpacked) post({ type: 'unpacked', name, blob: new Blob([bytes]) })
+    this.#unpacked.clear()
+  }
+
+  #unpack({ bytes, isWanted = false }: Extract<PartMessage, { type: 'packed' }>): void {
+    this.#isWanted = isWanted
     if (!this.#packed) {
       const stream = new ReadableStream<Uint8Array>({
         start: (controller) => {
           this.#packed = controller
         },
       })
-      this.manifest
+      this.#unpacking = this.manifest
         .then((manifest) =>
           unpack(
             stream,
             manifest,
-            (name, whole) => this.#part(name).resolve(whole),
+            (name, whole) => {
+              if (name === SNAPSHOT && this.#hasKeptSnapshot) return
+              this.#unpacked.set(name, whole)
+              this.#part(name).resolve(whole)
+            },
             (_name, begun) => {
               if (!this.#hasKeptSnapshot) this.#begun.resolve(begun)
             },

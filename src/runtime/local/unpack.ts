@@ -31,11 +31,14 @@ export async function unpack(
       }
       const part = chunk.subarray(0, bytes.length - at)
       bytes.set(part, at)
-      if (isSnapshot && !hasBegun(bytes, at) && hasBegun(bytes, at + part.length)) begin(name, bytes)
+      if (isSnapshot && hasBegun(bytes, at + part.length)) {
+        if (!hasBegun(bytes, at)) begin(name, bytes)
+        // Done while the rest arrives, so that nobody waits for it afterwards.
+        swapNearPointers(bytes, at, at + part.length)
+      }
       at += part.length
       chunk = chunk.subarray(part.length)
     }
-    if (isSnapshot) swapNearPointers(bytes)
     take(name, bytes)
   }
   while (!(await reader.read()).done) {

@@ -9,8 +9,8 @@ import { Engine } from '../engine/engine.ts'
 import { silenceInterpreter } from '../engine/silence-console.ts'
 import { interruptibleSleep } from '../engine/sleep.ts'
 import { SandboxFileStore } from './sandbox-files.ts'
-import { LOW_MEMORY_SETTINGS, DEFAULT_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
-import { collectGarbage } from './collect-garbage.ts'
+import { SPARE_INTERPRETERS } from '../engine/housekeeping.ts'
+import { collectGarbage } from '../../lib/collect-garbage.ts'
 
 /**
  * The engine in the frame's worker. Everything that it needs arrives over a single port, and it never fetches anything.
@@ -62,7 +62,6 @@ async function boot(port: MessagePort): Promise<void> {
   // No program has run yet, so the frame can trust this message.
   postMessage([image.wasm, ...compiledLibraries.values()])
   answerFetches(image)
-  const settings = parts.isFrugal ? LOW_MEMORY_SETTINGS : DEFAULT_MEMORY_SETTINGS
   const platform = installPlatform()
   progress('restore')
   const { pool, fit } = await openPool(image, {
@@ -70,14 +69,13 @@ async function boot(port: MessagePort): Promise<void> {
     onColdBoot: () => progress('cold-boot'),
     onWork: () => engine?.showLife(),
     collectGarbage,
-    importBytes: settings.importBytes,
+    turn,
     hurried: async () => {
       await turn()
       return parts.hurried
     },
   })
   engine = new Engine(pool, platform, {
-    memory: settings,
     post: (message) => port.postMessage(message),
     turn,
     sleep: interruptibleSleep,
@@ -90,10 +88,9 @@ async function boot(port: MessagePort): Promise<void> {
     await new Promise((resolve) => {
       setTimeout(resolve, UNDISTURBED)
     })
-  pool.inHurry = false
-  // Most labs have a few services, so their interpreters are made before anybody presses Run. Those that a lab already
-  // uses count too.
-  await pool.prepare(settings.spareInterpreters, settings.spareInterpreters)
+  await parts.finishUnpacking(collectGarbage, (message) => port.postMessage(message))
+  // Interpreters are made before anybody presses Run. Those that a lab already uses count too.
+  await pool.prepare(SPARE_INTERPRETERS, SPARE_INTERPRETERS)
 }
 
 addEventListener(

@@ -11,7 +11,6 @@ const IMAGE = fileURLToPath(new URL('../../../public/sandbox', import.meta.url))
 
 interface NodeOptions {
   folder?: string
-  spare?: boolean
   judges?: number
   returns?: boolean
   saving?: CheckpointWriterOptions
@@ -71,7 +70,6 @@ export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker' | 'fe
 export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
   const workers = openWorkers(options)
   const runtime = createRemoteRuntime(workers.open, {
-    spare: options.spare ?? false,
     returns: options.returns ?? false,
     ...(options.saving ? { saving: options.saving } : {}),
     ...(options.judges === undefined ? {} : { judges: () => options.judges! }),

@@ -1,3 +1,4 @@
+import { setImmediate as turn } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import { openPool } from '../../process/open-pool.ts'
 import { installPlatform } from '../../process/virtual-clocks.ts'
@@ -12,10 +13,6 @@ import { installScopedPlatform } from './in-container.ts'
 /** The engine in a Node thread. */
 const { folder } = workerData as { folder: string }
 const port = parentPort!
-const turn = (): Promise<void> =>
-  new Promise((resolve) => {
-    setImmediate(resolve)
-  })
 
 silenceInterpreter()
 let engine: Engine | null = null

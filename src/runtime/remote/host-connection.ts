@@ -39,7 +39,7 @@ export const createWebSocketOpener =
       }
       socket.onclose = () => {
         if (state === 'opening') void refusal(address).then(reject)
-        else if (state === 'open') handlers.gone('the host is gone: its program ended, or the connection was lost')
+        else if (state === 'open') handlers.gone('the host has exited, or the connection to it was lost')
         state = 'over'
       }
     })
@@ -62,7 +62,7 @@ async function refusal(address: string): Promise<RuntimeUnavailable> {
       )
     : new RuntimeUnavailable(
         'unreachable',
-        `No host responds at ${host}: it was not started, or its program has ended.`,
+        `No host responds at ${host}: it was not started, or it has exited.`,
         'Start it with `npx faultline host FOLDER`, then try again.',
       )
 }

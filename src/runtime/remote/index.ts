@@ -18,5 +18,5 @@ export function createHostRuntime(openLine: OpenHostConnection): HostRuntime {
     const line = await openLine({ text: (text) => handlers.message(readText(text)), gone: handlers.failed })
     return { post: (message) => line.send(toWire(message)), close: () => line.close() }
   }
-  return { ...createRemoteRuntime(open, { spare: false }), attach: (listener) => attachOver(openLine, listener) }
+  return { ...createRemoteRuntime(open), attach: (listener) => attachOver(openLine, listener) }
 }

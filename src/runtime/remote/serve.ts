@@ -79,7 +79,7 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
     (runId: string): OutsideWorld =>
     (request) =>
       new Promise((resolve, reject) => {
-        if (!open) return reject(new Error('the page that answers for the outside world is gone'))
+        if (!open) return reject(new Error('the page that simulates external APIs has disconnected'))
         const id = ++asked
         questions.set(id, { resolve, reject })
         say({ type: 'world', runId, request: { ...request, id } })
@@ -240,12 +240,12 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
         return withRun(message.runId, (run) => void inspect(run, message))
       // A host's run cannot return to earlier moments, because real programs may be connected to it.
       case 'stopAt':
-        return failed(message.runId)(new Error('a lab on a host does not stop at events'))
+        return failed(message.runId)(new Error('a lab on a host cannot pause at events'))
       case 'goto':
-        return failed(message.runId)(new Error('a lab on a host does not go back in time'))
+        return failed(message.runId)(new Error('a lab on a host cannot go back in time'))
       case 'save':
       case 'kept':
-        return failed(message.runId)(new Error('a lab on a host saves no checkpoints'))
+        return failed(message.runId)(new Error('a lab on a host cannot save checkpoints'))
       case 'stop':
         return withRun(message.runId, (run) => void run.stop())
       case 'check':
@@ -293,7 +293,7 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
           for (const socket of theirs.keys()) run.send({ type: 'socket', socket, act: { kind: 'close' } })
         })
       for (const { reject } of questions.values())
-        reject(new Error('the page that answers for the outside world is gone'))
+        reject(new Error('the page that simulates external APIs has disconnected'))
       questions.clear()
     },
   }

@@ -59,15 +59,15 @@ export function openAccount(
     own.isForSignIn = begins && state.status === 'need-auth'
     if (own.isForSignIn) auth.startAuthFlow()
     else if (state.status === 'authorized')
-      void auth.loggedIn().then(() => own.leave('You are signed in to WebContainers. This window can be closed.'))
-    else own.leave('You are not signed in to WebContainers. Labs run without an account. This window can be closed.')
+      void auth.loggedIn().then(() => own.leave('You are signed in to WebContainers. You can close this window.'))
+    else own.leave('You are not signed in to WebContainers. Labs run without an account. You can close this window.')
   }
   return {
     isBusy,
     signIn() {
       if (state.status === 'need-auth' && !own.open(`${bare}${SIGN_IN}`))
         tell(
-          'The browser has blocked the window to sign in to WebContainers. Allow it, and reload the page. Labs run without an account.',
+          'The browser blocked the WebContainers sign-in window. Allow pop-ups, and reload the page. Labs run without an account.',
         )
     },
   }

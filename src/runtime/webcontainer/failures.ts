@@ -4,7 +4,7 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 const RELOAD = 'Reload the page to try again.'
 const SUPPORTED =
   'StackBlitz fully supports Chromium browsers on the desktop, and partly Firefox and Safari 16.4 or later.'
-const SELF_TEST = 'The self-test finds out what the container lacks.'
+const SELF_TEST = 'Run the self-test to see what the container lacks.'
 /** A container may run out of memory without any error that the page can catch (stackblitz/webcontainer-core#1537). */
 const FREE_MEMORY = 'The container may have run out of memory, so close other tabs.'
 
@@ -75,7 +75,7 @@ export const failures = {
     new RuntimeUnavailable(
       'second-boot',
       'This page already has a WebContainer, and can have only one.',
-      `Stop the lab that runs in it. ${RELOAD}`,
+      `Stop the lab that is using it. ${RELOAD}`,
     ),
   bootFailed: (detail: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
@@ -86,7 +86,7 @@ export const failures = {
   blocked: (detail: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'refused',
-      quoting('This browser denies the WebContainer the storage that it needs', detail),
+      quoting('This browser is blocking the storage that the WebContainer needs', detail),
       `${THIRD_PARTY} ${RELOAD}`,
     ),
   frameNotIsolated: (detail: string): RuntimeUnavailable =>

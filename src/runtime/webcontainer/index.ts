@@ -80,7 +80,7 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
   }
 
   return {
-    ...createRemoteRuntime(open, { spare: false }),
+    ...createRemoteRuntime(open),
     previews,
     facts: () => facts,
     copiedBytes: () => copiedBytes,

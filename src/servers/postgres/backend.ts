@@ -84,6 +84,7 @@ interface Wait {
   /** Whether the checkpoint is written for which it waits. */
   isDone?: () => boolean
   resolve(events: number): void
+  reject(error: Error): void
 }
 
 /** A process of the server. It has an instance of the program. While it waits, its stack is suspended (JSPI). */
@@ -491,6 +492,15 @@ export class Backend {
     return this.#work(() => this.#call('proc_exit', 0))
   }
 
+  /**
+   * Ends the stack of a waiting process, which never runs again. V8 does not collect a suspended stack, and the stack
+   * keeps the whole server alive. The program catches nothing but its own longjmp, so the memory stays as it is.
+   */
+  abandon(): void {
+    this.waits?.reject(new Error('the process has been abandoned'))
+    this.waits = null
+  }
+
   // -- what the program calls
   // --------------------------------------------------------------------------------------------
 
@@ -590,8 +600,8 @@ export class Backend {
     lock: string | null = null,
     isDone?: () => boolean,
   ): Promise<number> {
-    return new Promise((resolve) => {
-      this.waits = { latch, until, socket, lock, resolve, ...(isDone ? { isDone } : {}) }
+    return new Promise((resolve, reject) => {
+      this.waits = { latch, until, socket, lock, resolve, reject, ...(isDone ? { isDone } : {}) }
       this.#pause.resolve()
     })
   }

@@ -251,7 +251,7 @@ export class ServerMemory {
   /** Makes this memory the same as the one of an image. Its processes have to be added again. */
   restore(image: MemoryImage): void {
     // The pages of a new memory are empty, and take no room until they are written.
-    if (this.#heaps.size > 0) this.bytes.fill(0, STACK_END)
+    if (this.#heaps.size > 0) this.#clearBetween(image.parts)
     this.#heaps.clear()
     this.#aside.clear()
     this.#running = null
@@ -259,5 +259,14 @@ export class ServerMemory {
     this.#own = image.own
     this.#free = [...image.free]
     this.#top = image.top
+  }
+
+  #clearBetween(parts: MemoryImage['parts']): void {
+    let from = STACK_END
+    for (const { at, bytes } of parts) {
+      this.bytes.fill(0, from, at)
+      from = Math.max(STACK_END, at + bytes.length)
+    }
+    this.bytes.fill(0, from)
   }
 }

@@ -438,7 +438,7 @@ class PostgresProcess implements Process {
   restore(checkpoint: unknown): void {
     const { server, clients, files, entropy, room, wasFull = false } = checkpoint as Checkpoint
     if (server) this.#server ??= new PostgresServer(server.program, this.#makeDisk(), this.#machine)
-    else this.#server = null
+    else this.#dropServer()
     const backends = server ? this.#server!.restore(server) : null
     this.#clients.clear()
     for (const { fd, pid, conversation: said, ...saved } of clients) {
@@ -468,6 +468,13 @@ class PostgresProcess implements Process {
     return true
   }
   kill(): void {
+    this.#dropServer()
+  }
+
+  /** [J11] A client's backend refers to the server's memory too. */
+  #dropServer(): void {
+    this.#server?.abandon()
     this.#server = null
+    this.#clients.clear()
   }
 }

@@ -141,6 +141,12 @@ export class PostgresServer implements BackendHost {
     await this.#first!.exit()
   }
 
+  /** [J11] Ends all processes at once, without running them, so that none keeps the server's memory alive. */
+  abandon(): void {
+    for (const backend of this.#backends.values()) backend.abandon()
+    this.#backends.clear()
+  }
+
   /**
    * PGlite's program can only start as a server's single process. It is stopped where it has made the shared memory,
    * and is about to enter itself in the list of processes: that is the state of PostgreSQL's postmaster, from which it
@@ -259,7 +265,7 @@ export class PostgresServer implements BackendHost {
       before = new Map(this.#backends)
     this.disk.restore(image.disk, copied)
     this.#postmaster = image.postmaster
-    this.#backends.clear()
+    this.abandon()
     this.memory.run(null)
     this.memory.growTo(image.memory)
     for (const state of image.backends) {

@@ -14,5 +14,11 @@ export const canSuspend = (): boolean => integration.Suspending !== undefined
 export const suspending = (call: Call<number | Promise<number>>): WebAssembly.ImportValue =>
   new integration.Suspending!(call)
 
-/** An export that can be suspended. */
-export const promising = (call: Call<void>): Call<Promise<void>> => integration.promising!(call)
+const wrappers = new WeakMap<Call<void>, Call<Promise<void>>>()
+
+/** An export that can be suspended. Making its wrapper costs more than most calls, so that is done once. */
+export function promising(call: Call<void>): Call<Promise<void>> {
+  let wrapper = wrappers.get(call)
+  if (!wrapper) wrappers.set(call, (wrapper = integration.promising!(call)))
+  return wrapper
+}

@@ -19,7 +19,7 @@ export const bridgeLine =
         const was = state
         end()
         if (was === 'opening') reject(new Error(`the host at ${origin} does not answer through its frame`))
-        else if (was === 'open') handlers.gone('the host is gone: its program ended, or the connection was lost')
+        else if (was === 'open') handlers.gone('the host has exited, or the connection to it was lost')
       }
       const onHello = (event: MessageEvent<{ faultline?: string } | null>): void => {
         if (event.source !== frame.contentWindow || event.origin !== origin || event.data?.faultline !== 'bridge')

@@ -12,7 +12,7 @@ import { faultyPair, get, runRequest, SINGLE } from '../labs.ts'
 import { hashesOfRuns } from '../hashes-of.ts'
 import { fresh, Watched } from '../watched.ts'
 
-const own = createNodeRuntime({ spare: true })
+const own = createNodeRuntime()
 // Other programs on this machine may use the labs' ports.
 const session = new Session(own, { anyPort: true })
 let control: Control
@@ -82,9 +82,12 @@ describe('[H4] joining a run', () => {
     const watched = await Watched.start(page, runRequest(SINGLE, { runId: fresh() }))
     brief.close()
     await watched.until(() => watched.summary !== null)
-    expect(watched.summary).toMatchObject({ reason: 'watchdog', detail: expect.stringContaining('the host is gone') })
+    expect(watched.summary).toMatchObject({
+      reason: 'watchdog',
+      detail: expect.stringContaining('the host has exited'),
+    })
     await expect(page.warm()).rejects.toThrow(
-      /^No host responds at localhost:\d+: it was not started, or its program has ended\.$/,
+      /^No host responds at localhost:\d+: it was not started, or it has exited\.$/,
     )
     page.dispose()
     other.dispose()

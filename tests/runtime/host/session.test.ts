@@ -152,7 +152,7 @@ describe('[H3] a port that is taken', { timeout: 90_000 }, () => {
     )
     expect(refused).toBeInstanceOf(PortRefused)
     expect((refused as Error).message).toContain(
-      `Port ${port} of this machine is in use by another program, and web publishes it (compose.yaml:7: - "${port}:8000"). Stop that program, write another number on the left`,
+      `Port ${port} on this computer is in use by another program, but web publishes it (compose.yaml:7: - "${port}:8000"). Stop that program, write a different host port`,
     )
     await expect(dial(free)).rejects.toMatchObject({ code: 'ECONNREFUSED' })
     other.close()
@@ -166,7 +166,7 @@ describe('[H3] a port that is taken', { timeout: 90_000 }, () => {
     const both = web(port, UPLOADS)
     both['compose.yaml'] = both['compose.yaml']!.replace(`["${port}:8000"]`, `["${port}:8000", "${taken}:8000"]`)
     await expect(Watched.start(session, runRequest(both, { runId: fresh() }))).rejects.toThrow(
-      `Port ${taken} of this machine is in use`,
+      `Port ${taken} on this computer is in use`,
     )
     expect(first.summary).toBeNull()
     expect((await fetch(`http://127.0.0.1:${port}/openapi.json`)).status).toBe(200)

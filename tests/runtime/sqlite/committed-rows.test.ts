@@ -50,7 +50,7 @@ describe('[J44] inspecting SQLite', () => {
     const left = await look()
     expect(outline(left)).toEqual([['/data/shop.db', 'items 2']])
     expect(valuesIn(left)).toEqual(['pot', 'cup'])
-    expect(left.notice).toBe('web is not running. This is what it has left.')
+    expect(left.notice).toBe('web is not running. This is the data that it left.')
     await watched.run.stop()
   })
 

@@ -79,7 +79,7 @@ export const FAILURES: Record<BootStep | 'none', Record<string, Failure>> = {
       fault: {
         boot: new Error('Failed to register a ServiceWorker: The user denied permission to use Service Worker.'),
       },
-      message: /denies the WebContainer the storage[^]*\| Allow third-party cookies/,
+      message: /is blocking the storage[^]*\| Allow third-party cookies/,
     },
     'the service’s frame is not isolated (stackblitz/bolt.new#7287)': {
       fault: {

@@ -3,6 +3,7 @@ import { HAS_PGVECTOR } from '../../../src/contract/database-events.ts'
 import type { Process, ProcessInput } from '../../../src/contract/process.ts'
 import { queryMessage, startupMessage } from '../../../src/servers/postgres/frames.ts'
 import { withPostgres } from '../../../src/servers/postgres/process.ts'
+import { collectGarbage } from '../../collect-garbage.ts'
 import { ask, factory, printed, read, SPEC, started } from './container.ts'
 
 const DATA = [{ target: '/var/lib/postgresql/data', readOnly: false }]
@@ -110,6 +111,34 @@ describe('the image of PostgreSQL', () => {
     other.restore(moment)
     expect(await again(other)).toEqual(first)
   })
+
+  it.each(['is killed', 'goes back and is killed'])(
+    '[J11] leaves no memory behind if it %s while a statement waits',
+    async (how) => {
+      const memories: WeakRef<object>[] = []
+      const { Memory } = WebAssembly
+      // A spy would keep its results alive.
+      WebAssembly.Memory = class extends Memory {
+        constructor(descriptor: WebAssembly.MemoryDescriptor) {
+          super(descriptor)
+          memories.push(new WeakRef(this))
+        }
+      }
+      const { db } = await started({}).finally(() => (WebAssembly.Memory = Memory))
+      const moment = db.checkpoint()
+      await ask(db, 2, 'select pg_sleep(10)')
+      expect(db.hasCheckpoint!()).toBe(false)
+      if (how !== 'is killed') db.restore(moment)
+      db.kill()
+      expect(memories.length).toBeGreaterThan(0)
+      // V8 keeps a function's objects alive while it optimises the function in the background.
+      const countLiving = async (): Promise<number> => {
+        await collectGarbage()
+        return memories.filter((memory) => memory.deref() !== undefined).length
+      }
+      await expect.poll(countLiving, { timeout: 30_000 }).toBe(0)
+    },
+  )
 
   it('[J4] a signal ends it in good order', async () => {
     const { db } = await started({})

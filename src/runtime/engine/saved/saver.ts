@@ -90,7 +90,7 @@ export class Saver {
 
   #begin(): void {
     const { state, log, handles } = this.#world
-    if (state.nextWorldRequest > 1) throw new Error('the lab has called the outside world, whose state is unknown')
+    if (state.nextWorldRequest > 1) throw new Error('the lab has called an external API, whose state cannot be saved')
     const { extent, parts } = this.#write(KERNEL, { state, log: saveLog(log.mark()) })
     const root: Root = {
       start: (this.#start ??= digestRunStart(this.#request)),

@@ -37,7 +37,7 @@ export function findDatabases(files: FileViews): FoundDatabases {
     const endings = ENDINGS.filter((ending) => files.has(path + ending))
     const file: SqliteFile = { path, parts: endings.map((ending) => [ending, files.get(path + ending)!]) }
     if (sizeOf(file) > room) {
-      const error = `it is too large, because the panel reads at most ${MAX.megabytes} MB of a service's files`
+      const error = `it is too large: the panel reads at most ${MAX.megabytes} MB of a service's files`
       found.refused.push({ name: path, tables: [], error })
     } else {
       room -= sizeOf(file)

@@ -29,7 +29,7 @@ export class SqliteInspector {
   async inspect(process: string, files: FileViews, choice: TableChoice): Promise<DatabaseContents> {
     const { readable, refused, omitted } = findDatabases(files)
     const contents = readable.length === 0 ? NOTHING : await this.#read(process, readable, choice)
-    if (contents === null) throw new Error('its SQLite files take too much work or memory.')
+    if (contents === null) throw new Error('its SQLite files need too much time or memory to read.')
     const { databases, selected } = contents
     return { databases: [...databases, ...refused], selected, ...(omitted && { notice: omitted }) }
   }

@@ -1,3 +1,4 @@
+import { emitConnectionError } from '../../message-broker.ts'
 import type { Api } from './wire/api.ts'
 import { responseFrame } from './wire/api.ts'
 import type { FieldInput } from './wire/fields.ts'
@@ -80,15 +81,12 @@ function handleNext(broker: Broker, fd: number, client: Client, handle: Handle):
     broker.io.log(
       `WARN [SocketServer] Unexpected error from ${broker.io.peer(fd)}; closing connection: InvalidReceiveException: Invalid receive (size = ${frame})`,
     )
-    broker.io.emit(
-      {
-        kind: 'bus.error',
-        system: 'kafka',
-        to: broker.io.peer(fd),
-        code: 'INVALID_REQUEST',
-        detail: `not a Kafka request: it begins with a length of ${frame} bytes. Does something else speak to this port?`,
-      },
+    emitConnectionError(
+      broker.io,
+      'kafka',
       fd,
+      'INVALID_REQUEST',
+      `not a Kafka request: it begins with a length of ${frame} bytes. Does something else speak to this port?`,
     )
     drop(broker, fd, 'close')
     return false

@@ -129,10 +129,3 @@ export function emitLeader({ io }: Broker, partition: Partition, reason: string)
     reason,
   })
 }
-
-/** Reports a problem once in the life of this broker. */
-export function reportProblem({ io, state }: Broker, text: string): void {
-  if (state.told.includes(text)) return
-  state.told.push(text)
-  io.problem('broker', text)
-}

@@ -1,4 +1,5 @@
 import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
+import { reportProblem } from '../../message-broker.ts'
 import { encodeUtf8 } from '../../payload.ts'
 import { append } from './data/append.ts'
 import { askForTopic } from './cluster/cluster.ts'
@@ -9,7 +10,6 @@ import { rewind } from './faults/redelivery.ts'
 import { readRecords, readHeader, writeBatch } from './log/batch.ts'
 import { murmur2 } from './log/murmur2.ts'
 import { leads, type Broker, after } from './state.ts'
-import { reportProblem } from './events.ts'
 
 /** How long to wait until the brokers have agreed on a new topic. */
 const SOON_MS = 20

@@ -1,3 +1,4 @@
+import { emitConnectionError, reportProblem } from '../../message-broker.ts'
 import { alterConfigs, describeConfigs, incrementalAlterConfigs } from './admin/configs.ts'
 import { deleteGroups, describeGroups, listGroups } from './admin/groups.ts'
 import { deleteRecords } from './admin/records.ts'
@@ -15,7 +16,7 @@ import { joinGroup } from './group/join.ts'
 import { heartbeat, leaveGroup, syncGroup } from './group/membership.ts'
 import { offsetCommit, offsetFetch } from './group/offsets.ts'
 import type { Broker, Caller } from './state.ts'
-import { emitError, reportProblem } from './events.ts'
+import { emitError } from './events.ts'
 import { endTxn } from './txn/end.ts'
 import { addOffsetsToTxn, addPartitionsToTxn, txnOffsetCommit } from './txn/add-to-transaction.ts'
 import { initProducerId } from './txn/producer-id.ts'
@@ -182,16 +183,7 @@ export function handleFrame(broker: Broker, fd: number, frame: Uint8Array, via?:
     found.handle(broker, reader, caller)
   } catch (error) {
     if (!(error instanceof Malformed)) throw error
-    broker.io.emit(
-      {
-        kind: 'bus.error',
-        system: 'kafka',
-        to: broker.io.peer(fd),
-        code: 'INVALID_REQUEST',
-        detail: `a request that cannot be read: ${error.message}`,
-      },
-      fd,
-    )
+    emitConnectionError(broker.io, 'kafka', fd, 'INVALID_REQUEST', `a request that cannot be read: ${error.message}`)
     drop(broker, fd, 'close')
   }
 }

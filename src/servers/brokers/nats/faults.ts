@@ -1,16 +1,15 @@
 import type { BrokerFault } from '../../../contract/faults-broker.ts'
 import { msToNs } from '../../../lib/time.ts'
+import { POISON, reportProblem } from '../../message-broker.ts'
 import { publishManually } from './manual-commands.ts'
 import { releaseWaiting } from './consumer/pull.ts'
 import { markReady } from './consumer/consumer.ts'
 import type { Broker, Stream } from './state.ts'
-import { emitLeader, reportProblem } from './events.ts'
+import { emitLeader } from './events.ts'
 import { matches } from './subjects.ts'
 
 /** An election takes a second, unless the fault sets a time. */
 const ELECTION_MS = 1000
-/** Bytes that are neither JSON nor UTF-8 text of any kind. */
-const POISON = '\u0000\uffff{"poison":'
 
 export function faultBegins(broker: Broker, id: string, spec: BrokerFault): void {
   switch (spec.type) {

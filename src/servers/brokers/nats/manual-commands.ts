@@ -1,11 +1,12 @@
 import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
+import { reportProblem } from '../../message-broker.ts'
 import { encodeUtf8 } from '../../payload.ts'
 import { getFilterSubjects, markReady } from './consumer/consumer.ts'
 import type { Consumer, Broker, Stream } from './state.ts'
 import { publish } from './core/publish.ts'
 import { countFrom, findStreamBySubject } from './stream/store.ts'
 import { isValidLiteral } from './subjects.ts'
-import { reportProblem, emitRequeued } from './events.ts'
+import { emitRequeued } from './events.ts'
 import { encodeHeaderBlock } from './wire/headers.ts'
 
 /** Publishes a learner's message (SPEC B4) to its subject, as if a client had sent it. */

@@ -226,10 +226,3 @@ export function emitLeader({ io, state }: Broker, queue: Queue, reason: string):
 export function emitError({ io }: Broker, fd: number, error: AmqpError): void {
   io.emit({ kind: 'bus.error', system, to: io.peer(fd), code: error.word, detail: error.message }, fd)
 }
-
-/** Reports a problem once in the life of this node. */
-export function reportProblem({ io, state }: Broker, text: string): void {
-  if (state.told.includes(text)) return
-  state.told.push(text)
-  io.problem('broker', text)
-}

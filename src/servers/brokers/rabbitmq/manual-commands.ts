@@ -1,11 +1,13 @@
 import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
 import type { BrokerFault } from '../../../contract/faults-broker.ts'
+import { parseJson } from '../../../lib/parse-json.ts'
+import { reportProblem } from '../../message-broker.ts'
 import { encodeUtf8 } from '../../payload.ts'
 import { route } from './exchange/route.ts'
 import { enqueue, requeue } from './queue/enqueue.ts'
 import { takeHead } from './queue/message-deque.ts'
 import type { Broker, Exchange, Message } from './state.ts'
-import { PROPERTIES, emitDropped, reportProblem, emitPublished, emitUnroutable } from './events.ts'
+import { PROPERTIES, emitDropped, emitPublished, emitUnroutable } from './events.ts'
 import { writeProperties, type Properties } from './wire/properties.ts'
 import { text, type Table } from './wire/table.ts'
 
@@ -25,7 +27,10 @@ export function publishManually(broker: Broker, message: BusMessage): void {
  * those that a server has added.
  */
 function propertiesOf({ headers, body }: BusMessage): Properties {
-  const properties: Properties = { contentType: isJson(body) ? 'application/json' : 'text/plain', deliveryMode: 2 }
+  const properties: Properties = {
+    contentType: parseJson(body) !== undefined ? 'application/json' : 'text/plain',
+    deliveryMode: 2,
+  }
   const rest: Table = []
   for (const [name, value] of headers) {
     const property = PROPERTIES.find(([, label]) => label === name)?.[0]
@@ -119,14 +124,5 @@ export function replayManually(broker: Broker, from: BusReplay): void {
   for (let stored = takeHead(source); stored !== undefined; stored = takeHead(source)) {
     emitDropped(broker, source, stored, `moved to ${target.name} by hand`)
     send(broker, state.exchanges.get('')!, { ...stored.message, exchange: '', keys: [target.name], deaths: [] })
-  }
-}
-
-function isJson(body: string): boolean {
-  try {
-    JSON.parse(body)
-    return true
-  } catch {
-    return false
   }
 }

@@ -1,6 +1,7 @@
 import { toBase64 } from '../../../lib/base64.ts'
 import type { GatewayApi, GatewayRoute } from '../../../contract/gateway.ts'
 import { logTime } from '../../../lib/calendar.ts'
+import { percentDecode } from '../../../lib/percent-decode.ts'
 import type { Head } from '../../../protocols/http/decoder.ts'
 import { decodeUtf8 } from '../../payload.ts'
 import type { RouteMatch } from './routes.ts'
@@ -32,13 +33,6 @@ const OF_CONNECTION = /^(connection|keep-alive|transfer-encoding|te|upgrade|prox
 const isText = (type: string): boolean =>
   type === '' || /^(text\/|application\/(json|javascript|xml|graphql)\b|[^;]*\+(json|xml)\b)/i.test(type)
 
-const decoded = (text: string): string => {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return text
-  }
-}
 const valueOf = (headers: Head['headers'], name: string): string =>
   headers.find(([key]) => key.toLowerCase() === name)?.[1] ?? ''
 const hostOf = (headers: Head['headers']): string => valueOf(headers, 'host').replace(/:\d+$/, '') || 'localhost'
@@ -91,7 +85,7 @@ function eventOfFormat2(received: IncomingRequest, { wall, id, trace }: Arrival,
   return {
     version: '2.0',
     routeKey: where.routeKey,
-    rawPath: where.isUrl ? path : decoded(path),
+    rawPath: where.isUrl ? path : percentDecode(path),
     rawQueryString: received.search,
     cookies: cookies.length > 0 ? cookies : undefined,
     headers: each(grouped(own), (values) => values.join(',')),
@@ -103,7 +97,7 @@ function eventOfFormat2(received: IncomingRequest, { wall, id, trace }: Arrival,
       domainPrefix: hostOf(received.headers).split('.')[0],
       http: {
         method: received.method,
-        path: decoded(path),
+        path: percentDecode(path),
         protocol: 'HTTP/1.1',
         sourceIp: SOURCE,
         userAgent: valueOf(received.headers, 'user-agent'),
@@ -114,7 +108,7 @@ function eventOfFormat2(received: IncomingRequest, { wall, id, trace }: Arrival,
       time: logTime(wall),
       timeEpoch: wall,
     },
-    pathParameters: orNone(each(where.parameters, decoded)),
+    pathParameters: orNone(each(where.parameters, percentDecode)),
     stageVariables: where.variables,
     ...bodyOf(received, isText(valueOf(received.headers, 'content-type'))),
   }
@@ -216,7 +210,7 @@ function eventOfFormat1(
       extendedRequestId: id,
       httpMethod: received.method,
       identity: { ...NO_IDENTITY, sourceIp: SOURCE, userAgent: valueOf(received.headers, 'user-agent') },
-      path: isRest ? whole : decoded(whole),
+      path: isRest ? whole : percentDecode(whole),
       protocol: 'HTTP/1.1',
       requestId: id,
       requestTime: logTime(wall),
@@ -225,7 +219,7 @@ function eventOfFormat1(
       resourcePath: resource,
       stage: api.stage,
     },
-    pathParameters: orNone(isRest ? parameters : each(parameters, decoded)) ?? null,
+    pathParameters: orNone(isRest ? parameters : each(parameters, percentDecode)) ?? null,
     stageVariables: api.variables ?? null,
     ...nullBody(bodyOf(received, isRest ? !isBinary(api.binary, type) : isText(type))),
   }

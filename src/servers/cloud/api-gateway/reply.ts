@@ -1,5 +1,6 @@
 import { fromBase64, isBase64 } from '../../../lib/base64.ts'
 import { isRecord } from '../../../lib/is-record.ts'
+import { parseJson } from '../../../lib/parse-json.ts'
 import type { ServedResponse } from '../../http/serve.ts'
 
 export interface Reply {
@@ -78,7 +79,7 @@ export function parseFunctionReply(
   format: '1.0' | '2.0',
   decodes = true,
 ): Reply | null {
-  const value = parsed(payload)
+  const value = parseJson(payload)
   const written: Written | null = isRecord(value) ? value : null
   if (format === '2.0' && (written === null || !('statusCode' in written)))
     return reply(200, front === 'http' && typeof value === 'string' ? value : payload)
@@ -94,14 +95,6 @@ export function parseFunctionReply(
   const text = body ?? ''
   if (isBase64Encoded !== true || !decodes) return { status, headers, body: text }
   return isBase64(text) ? { status, headers, body: fromBase64(text) } : null
-}
-
-function parsed(payload: string): unknown {
-  try {
-    return JSON.parse(payload)
-  } catch {
-    return undefined
-  }
 }
 
 function headersIn({ headers, multiValueHeaders, cookies }: Written, format: '1.0' | '2.0'): [string, string][] | null {

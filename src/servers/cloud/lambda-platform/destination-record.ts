@@ -1,4 +1,5 @@
 import { isoMillisecond } from '../../../lib/calendar.ts'
+import { parseJson } from '../../../lib/parse-json.ts'
 import { decodeUtf8 } from '../../payload.ts'
 import type { Condition } from './retries.ts'
 import type { QueuedEvent } from './state.ts'
@@ -6,11 +7,7 @@ import type { QueuedEvent } from './state.ts'
 /** JSON as it is. A body that is none becomes a text. */
 function valueOf(body: Uint8Array): unknown {
   const text = decodeUtf8(body)
-  try {
-    return JSON.parse(text)
-  } catch {
-    return text
-  }
+  return parseJson(text, text)
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { ProcessSpec } from '../../../contract/process.ts'
 import { isRecord } from '../../../lib/is-record.ts'
+import { parseJson } from '../../../lib/parse-json.ts'
 import { joinPath } from '../files.ts'
 
 export type JsonObject = Record<string, unknown>
@@ -21,12 +22,8 @@ export interface Settings {
 
 /** Reads a file as JSON; null if it is none. */
 export function readJson(text: string): JsonObject | null {
-  try {
-    const read: unknown = JSON.parse(text)
-    return isRecord(read) ? read : null
-  } catch {
-    return null
-  }
+  const read = parseJson(text)
+  return isRecord(read) ? read : null
 }
 
 /** `mlserver start FOLDER`: variables of the environment, below those of `settings.json` in the folder. */

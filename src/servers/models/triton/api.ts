@@ -2,10 +2,9 @@ import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
 import type { ServerIo } from '../../server.ts'
 import { enqueueInference, type CompletedInference } from '../batches.ts'
 import { toDatatype } from '../datatypes.ts'
-import { JsonError, parseJson } from '../json.ts'
 import { ERROR_NUMBERS } from '../onnx-errors.ts'
 import { inferResponse } from './infer-response.ts'
-import { readInfer } from './infer-request.ts'
+import { parseRequestJson, readInfer } from './infer-request.ts'
 import { configBody, type Port } from './model-config.ts'
 import { load, listModelStates, unload } from './repository.ts'
 import type { Call, Model, State, Version } from './state.ts'
@@ -146,7 +145,7 @@ function metadataBody(state: State, name: string, wanted: string): string {
 }
 
 function index(state: State, body: Uint8Array): ServedResponse {
-  const request = body.length === 0 ? null : parsed(body)
+  const request = body.length === 0 ? null : parseRequestJson(body)
   const ready = request instanceof Map ? request.get('ready') : undefined
   if (ready !== undefined && typeof ready !== 'boolean') throw invalid("Invalid value for 'ready': expected a boolean")
   return json(
@@ -156,15 +155,6 @@ function index(state: State, body: Uint8Array): ServedResponse {
         .map(({ reason, ...one }) => (reason === '' ? one : { ...one, reason })),
     ),
   )
-}
-
-function parsed(body: Uint8Array): unknown {
-  try {
-    return parseJson(body, { alone: true })
-  } catch (error) {
-    if (!(error instanceof JsonError)) throw error
-    throw internal(`failed to parse the request JSON buffer: ${error.message} at ${error.offset}`)
-  }
 }
 
 function change(io: ServerIo, state: State, name: string, action: string): ServedResponse {

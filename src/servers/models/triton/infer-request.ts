@@ -73,7 +73,7 @@ export function readInfer(
   if (!(length >= 0 && length <= body.length))
     throw invalid(`inference header size should be in range (0, ${body.length}), got: ${header}`)
   if (length === 0) return rawInput(body, config)
-  const request = parsed(body.subarray(0, length))
+  const request = parseRequestJson(body.subarray(0, length))
   const id = request instanceof Map && request.has('id') ? parse('id', () => access.string(request.get('id')!)) : ''
   const parameters = request instanceof Map ? request.get('parameters') : undefined
   const allBinary = parameters instanceof Map && parameters.get('binary_data_output') === true
@@ -109,7 +109,7 @@ export function readInfer(
   return read
 }
 
-function parsed(bytes: Uint8Array): Json {
+export function parseRequestJson(bytes: Uint8Array): Json {
   try {
     return parseJson(bytes, { alone: true })
   } catch (error) {

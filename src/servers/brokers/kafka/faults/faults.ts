@@ -1,15 +1,13 @@
 import { msToNs } from '../../../../lib/time.ts'
 import type { BrokerFault } from '../../../../contract/faults-broker.ts'
+import { POISON, reportProblem } from '../../../message-broker.ts'
 import { publishManually } from '../manual-commands.ts'
 import { sendToController } from '../cluster/quorum.ts'
 import { maybeRebalance } from '../group/rebalance.ts'
 import { leads, type Broker } from '../state.ts'
-import { reportProblem } from '../events.ts'
 
 /** An election takes a second, unless the fault sets a time. */
 const ELECTION_MS = 1000
-/** Bytes that are neither JSON nor UTF-8 text of any kind. */
-const POISON = '\u0000\uffff{"poison":'
 
 export function faultBegins(broker: Broker, id: string, spec: BrokerFault): void {
   switch (spec.type) {

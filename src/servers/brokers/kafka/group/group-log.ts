@@ -93,18 +93,17 @@ export function writeGroup(broker: Broker, group: Group): void {
 
 /** The place in a group's partition that has to be replicated before an answer may be sent. */
 export function listGroupAckTargets(broker: Broker, groupId: string, path: (string | number)[]): AckTarget[] {
-  const home = findGroupPartition(broker, groupId)
+  return listCoordinatorAckTargets(broker, findGroupPartition(broker, groupId), path)
+}
+
+export function listCoordinatorAckTargets(
+  broker: Broker,
+  home: Partition | undefined,
+  path: AckTarget['path'],
+): AckTarget[] {
   if (!isClustered(broker) || home === undefined) return []
-  return [
-    {
-      topic: home.topic,
-      index: home.index,
-      end: home.log.end,
-      epoch: home.leaderEpoch,
-      path,
-      lost: ERRORS.NOT_COORDINATOR,
-    },
-  ]
+  const { topic, index, log, leaderEpoch } = home
+  return [{ topic, index, end: log.end, epoch: leaderEpoch, path, lost: ERRORS.NOT_COORDINATOR }]
 }
 
 /**

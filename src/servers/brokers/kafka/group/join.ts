@@ -5,9 +5,9 @@ import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { JOIN_GROUP } from '../wire/group-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
-import { supportsProtocols, getMemberMetadata, newGroup, sameProtocols } from './group.ts'
+import { supportsProtocols, newGroup, sameProtocols } from './group.ts'
 import { resetSessionTimer } from './members.ts'
-import { answerJoin, completeIfJoined, maybeRebalance, prepareRebalance } from './rebalance.ts'
+import { answerJoin, completeIfJoined, listMembersForLeader, maybeRebalance, prepareRebalance } from './rebalance.ts'
 
 type Request = RequestOf<typeof JOIN_GROUP>
 type Joined = Answer<typeof JOIN_GROUP> | null
@@ -124,14 +124,7 @@ function joinStatic(broker: Broker, group: Group, request: Request, caller: Call
       leader,
       memberId: id,
       skipAssignment: leader === id,
-      members:
-        leader !== id
-          ? []
-          : [...group.members.values()].map((member) => ({
-              memberId: member.id,
-              groupInstanceId: member.instanceId,
-              metadata: getMemberMetadata(member, group.protocol),
-            })),
+      members: leader === id ? listMembersForLeader(group) : [],
     }
   }
   if (group.state === 'PreparingRebalance') completeIfJoined(broker, group)

@@ -78,18 +78,18 @@ function completeJoin(broker: Broker, group: Group): void {
   emitGroup(broker, group, 'all have joined')
 }
 
+export const listMembersForLeader = (group: Group) =>
+  [...group.members.values()].map((member) => ({
+    memberId: member.id,
+    groupInstanceId: member.instanceId,
+    metadata: getMemberMetadata(member, group.protocol),
+  }))
+
 export function answerJoin(broker: Broker, group: Group, member: Member): void {
   const { joining } = member
   member.joining = null
   if (joining === null || !isWaiting(broker, joining)) return
-  const members =
-    member.id !== group.leader
-      ? []
-      : [...group.members.values()].map((member) => ({
-          memberId: member.id,
-          groupInstanceId: member.instanceId,
-          metadata: getMemberMetadata(member, group.protocol),
-        }))
+  const members = member.id === group.leader ? listMembersForLeader(group) : []
   answer(broker, joining, JOIN_GROUP, {
     errorCode: 0,
     generationId: group.generation,

@@ -1,10 +1,10 @@
 import { isClustered } from '../cluster/quorum.ts'
+import { listCoordinatorAckTargets } from '../group/group-log.ts'
 import { type AckTarget, TRANSACTIONS_TOPIC, type Broker, type Partition, type Transaction, after } from '../state.ts'
 import { append } from '../data/append.ts'
 import { coordinatorPartition } from '../data/topics.ts'
 import { readRecords, writeBatch } from '../log/batch.ts'
 import { encodeUtf8, decodeUtf8 } from '../../../payload.ts'
-import { ERRORS } from '../wire/errors.ts'
 
 /**
  * The partition of __transaction_state in which a transactional id's state is written, so that the next coordinator
@@ -43,18 +43,7 @@ export function writeTransaction(broker: Broker, transaction: Transaction): void
 
 /** The place in the id's partition that has to be replicated before an answer may be sent. */
 export function listTxnAckTargets(broker: Broker, id: string): AckTarget[] {
-  const home = homeOf(broker, id)
-  if (!isClustered(broker) || home === undefined) return []
-  return [
-    {
-      topic: home.topic,
-      index: home.index,
-      end: home.log.end,
-      epoch: home.leaderEpoch,
-      path: [],
-      lost: ERRORS.NOT_COORDINATOR,
-    },
-  ]
+  return listCoordinatorAckTargets(broker, homeOf(broker, id), [])
 }
 
 /**

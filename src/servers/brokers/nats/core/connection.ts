@@ -1,4 +1,5 @@
 import { isRecord } from '../../../../lib/is-record.ts'
+import { parseJson } from '../../../../lib/parse-json.ts'
 import { SECOND } from '../../../../lib/time.ts'
 import { MAX_PAYLOAD, VERSION } from '../config.ts'
 import type { Broker, Client, ClientOptions } from '../state.ts'
@@ -178,10 +179,6 @@ const textIn = (given: Record<string, unknown>, name: string): string =>
   typeof given[name] === 'string' ? given[name] : ''
 
 function jsonOf(text: string): Record<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(text)
-    return isRecord(value) ? value : null
-  } catch {
-    return null
-  }
+  const value = parseJson(text)
+  return isRecord(value) ? value : null
 }

@@ -1,4 +1,5 @@
 import { SECOND } from '../../../../lib/time.ts'
+import { emitConnectionError } from '../../../message-broker.ts'
 import type { Broker, Connection } from '../state.ts'
 import { heartbeatFrame } from '../wire/frames.ts'
 import { drop } from './connection.ts'
@@ -38,15 +39,12 @@ export function checkMissedHeartbeats(broker: Broker, connection: Connection): v
     io.log(
       `[error] closing AMQP connection (${io.peer(connection.fd)}): missed heartbeats from client, timeout: ${connection.heartbeat}s`,
     )
-    io.emit(
-      {
-        kind: 'bus.error',
-        system: 'rabbitmq',
-        to: io.peer(connection.fd),
-        code: 'HEARTBEAT',
-        detail: `missed heartbeats from client, timeout: ${connection.heartbeat}s`,
-      },
+    emitConnectionError(
+      io,
+      'rabbitmq',
       connection.fd,
+      'HEARTBEAT',
+      `missed heartbeats from client, timeout: ${connection.heartbeat}s`,
     )
     return drop(broker, connection, 'close')
   }

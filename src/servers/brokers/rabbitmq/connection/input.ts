@@ -1,4 +1,5 @@
 import { concatOrReuse } from '../../../../lib/bytes.ts'
+import { emitConnectionError } from '../../../message-broker.ts'
 import { failChannel, newChannel } from '../channel/close.ts'
 import { flushAll } from '../channel/flush.ts'
 import { handleMethod } from '../channel/methods.ts'
@@ -68,15 +69,12 @@ function handleFrame(broker: Broker, connection: Connection, frame: Frame): void
   if (type === HEARTBEAT) return channel === 0 ? undefined : unexpected()
   const method = type === METHOD ? readMethod(payload) : undefined
   if (method === null) {
-    broker.io.emit(
-      {
-        kind: 'bus.error',
-        system: 'rabbitmq',
-        to: broker.io.peer(connection.fd),
-        code: 'unknown_method',
-        detail: `there is no method ${binary(payload.subarray(0, 4))}`,
-      },
+    emitConnectionError(
+      broker.io,
+      'rabbitmq',
       connection.fd,
+      'unknown_method',
+      `there is no method ${binary(payload.subarray(0, 4))}`,
     )
     return drop(broker, connection, 'close')
   }

@@ -1,3 +1,4 @@
+import { emitConnectionError } from '../../../message-broker.ts'
 import { encodeUtf8, decodeUtf8 } from '../../../payload.ts'
 import type { Broker, Connection } from '../state.ts'
 import { emitError } from '../events.ts'
@@ -45,15 +46,12 @@ export function readProtocolHeader(broker: Broker, connection: Connection): bool
   const start = takeBytes(connection.incoming, HEADER.length)
   if (start === null) return false
   if (!start.every((byte, i) => byte === HEADER[i])) {
-    io.emit(
-      {
-        kind: 'bus.error',
-        system: 'rabbitmq',
-        to: io.peer(connection.fd),
-        code: 'bad_header',
-        detail: `not AMQP 0-9-1: it begins with ${JSON.stringify(decodeUtf8(start))}. Does something else speak to this port?`,
-      },
+    emitConnectionError(
+      io,
+      'rabbitmq',
       connection.fd,
+      'bad_header',
+      `not AMQP 0-9-1: it begins with ${JSON.stringify(decodeUtf8(start))}. Does something else speak to this port?`,
     )
     sendBytes(broker, connection, HEADER)
     drop(broker, connection, 'close')

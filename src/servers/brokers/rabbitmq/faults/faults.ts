@@ -1,12 +1,13 @@
 import { msToNs } from '../../../../lib/time.ts'
 import type { BrokerFault } from '../../../../contract/faults-broker.ts'
+import { reportProblem } from '../../../message-broker.ts'
 import { publishPoison } from '../manual-commands.ts'
 import { flushAll } from '../channel/flush.ts'
 import { unblockAll } from '../connection/input.ts'
 import { enqueue, dispatchAndTrim } from '../queue/enqueue.ts'
 import { dispatch } from '../queue/dispatch.ts'
 import { isQuorum, type Broker, type QueuedMessage } from '../state.ts'
-import { emitLeader, reportProblem, emitRequeued } from '../events.ts'
+import { emitLeader, emitRequeued } from '../events.ts'
 import { insert, push } from '../queue/message-deque.ts'
 
 /** An election takes a second, unless the fault sets a time. */

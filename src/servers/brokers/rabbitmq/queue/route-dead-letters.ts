@@ -1,6 +1,7 @@
+import { reportProblem } from '../../../message-broker.ts'
 import { route } from '../exchange/route.ts'
 import type { Broker, Message } from '../state.ts'
-import { reportProblem, emitPublished, emitUnroutable } from '../events.ts'
+import { emitPublished, emitUnroutable } from '../events.ts'
 import { getTableString, type Field } from '../wire/table.ts'
 import { enqueue } from './enqueue.ts'
 

@@ -93,10 +93,3 @@ export function emitError({ io }: Broker, fd: number, words: string): void {
     fd,
   )
 }
-
-/** Reports a problem once in the life of this server. */
-export function reportProblem({ io, state }: Broker, text: string): void {
-  if (state.told.includes(text)) return
-  state.told.push(text)
-  io.problem('broker', text)
-}

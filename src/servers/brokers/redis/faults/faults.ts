@@ -1,13 +1,10 @@
 import type { BrokerFault } from '../../../../contract/faults-broker.ts'
+import { POISON, reportProblem } from '../../../message-broker.ts'
 import { publishManually } from '../manual-commands.ts'
 import { evict } from '../keys/keyspace.ts'
 import type { Broker } from '../state.ts'
-import { reportProblem } from '../events/messages.ts'
 import { matchesGlob } from '../wire/glob.ts'
 import { fromText, toText } from '../wire/text.ts'
-
-/** Bytes that are neither JSON nor UTF-8 text of any kind. */
-const POISON = '\u0000\uffff{"poison":'
 
 export function faultBegins(broker: Broker, id: string, spec: BrokerFault): void {
   switch (spec.type) {

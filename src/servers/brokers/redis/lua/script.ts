@@ -1,5 +1,5 @@
+import { reportProblem } from '../../../message-broker.ts'
 import { wrongArity, type LookUp } from '../commands/command.ts'
-import { reportProblem } from '../events/messages.ts'
 import { isFull, isDenyOom, makeRoom, OUT_OF_MEMORY } from '../server/eviction.ts'
 import type { Call } from '../state.ts'
 import { Fail, fail, Reply } from '../wire/reply.ts'

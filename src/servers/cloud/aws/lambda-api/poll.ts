@@ -1,4 +1,5 @@
 import { SOURCE_HEADER } from '../../../../contract/functions.ts'
+import { parseJson } from '../../../../lib/parse-json.ts'
 import { SECOND, type Ns } from '../../../../lib/time.ts'
 import { getHeader } from '../../../../protocols/http/header.ts'
 import { call, type Outcome } from '../../../http/call.ts'
@@ -108,17 +109,12 @@ function isWanted({ filters }: Mapping, record: SqsRecord): boolean {
     filters.length === 0 ||
     filters.some((text) => {
       const policy = JSON.parse(text) as Policy
-      return matches(policy, Array.isArray(policy['body']) ? record : { ...record, body: fieldsIn(record.body) })
+      return matches(
+        policy,
+        Array.isArray(policy['body']) ? record : { ...record, body: parseJson(record.body, record.body) },
+      )
     })
   )
-}
-
-function fieldsIn(body: string): unknown {
-  try {
-    return JSON.parse(body) as unknown
-  } catch {
-    return body
-  }
 }
 
 function limitOf({ io }: Pick<OperationContext, 'io'>, mapping: Mapping): number {

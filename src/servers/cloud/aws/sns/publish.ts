@@ -1,3 +1,4 @@
+import { parseJson } from '../../../../lib/parse-json.ts'
 import { extractResourceName, uuid } from '../ids.ts'
 import { functionName } from '../lambda-api/invoke.ts'
 import { isStopped, lineageHeaders, readLineage } from '../recursion-detection.ts'
@@ -133,11 +134,7 @@ function isWanted(
 function valueOf(type: string, value = ''): unknown {
   if (type === 'Number') return Number(value)
   if (type !== 'String.Array') return value
-  try {
-    return JSON.parse(value) as unknown
-  } catch {
-    return value
-  }
+  return parseJson(value, value)
 }
 
 interface Content {

@@ -2,7 +2,7 @@
 const TOO_LARGE = 2 ** 34
 
 /**
- * Frees discarded interpreters now. Browsers have no function for this, and may take minutes to collect a thread that
+ * Frees this thread's garbage now. Browsers have no function for this, and may take minutes to collect a thread that
  * allocates little. But V8 collects all garbage before it refuses an allocation. Other engines just refuse.
  */
 export function collectGarbage(): void {
