@@ -43,6 +43,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
   exam: async () => (await import('./cases/exam.ts')).bench,
   course: async () => (await import('./cases/course.ts')).bench,
   lighthouse: async () => (await import('./cases/lighthouse.ts')).bench,
+  rebuild: async () => (await import('./cases/rebuild.ts')).bench,
   'class-embedded': async () => (await import('./cases/class-page.ts')).classPageBench('embedded'),
   'class-postgres': async () => (await import('./cases/class-page.ts')).classPageBench('postgres'),
   'school-embedded': async () => (await import('./cases/school.ts')).schoolBench('embedded'),
@@ -62,6 +63,7 @@ const OPTIONAL = new Set([
   'exam',
   'course',
   'lighthouse',
+  'rebuild',
   ...SCHOOL,
   ...LIMITS,
 ])

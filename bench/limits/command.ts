@@ -49,7 +49,7 @@ const read = (file: string): string => {
 }
 
 /** Returns the processor time (s) of all descendants of this process that have ended. */
-function processorOfEnded(): number {
+export function processorOfEnded(): number {
   const text = read('/proc/self/stat')
   const [user = NaN, system = NaN] = text
     .slice(text.lastIndexOf(')') + 2)

@@ -232,7 +232,7 @@ export const ROWS: Row[] = [
     }),
     args: () => ['test', '.'],
     done: /all passed/,
-    past: /more than a check can keep/,
+    past: /more than a check can store/,
   },
   {
     name: 'checks',

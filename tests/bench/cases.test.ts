@@ -25,6 +25,7 @@ describe('the benchmarks', () => {
         'exam',
         'course',
         'lighthouse',
+        'rebuild',
         'school',
         'limits',
       ]),

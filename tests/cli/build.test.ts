@@ -91,9 +91,9 @@ describe('faultline build', () => {
     expect(colour.stderr).toContain('lessons/course.yaml:1: colour: ')
     expect(colour.stderr).toContain('in quotes: "#8b1a1a"')
     expect((await faultline(dir, 'build', '--out', 'mine')).stderr).toContain(
-      'mine is not empty, and is no site of a course',
+      'mine is not empty and is not a course site',
     )
-    expect((await faultline(dir, 'build', 'mine')).stderr).toContain('mine is not a course: it has no folder lessons/')
+    expect((await faultline(dir, 'build', 'mine')).stderr).toContain('mine is not a course: it has no lessons/ folder')
     expect([
       readdirSync(dir).sort(),
       readFileSync(path.join(dir, 'mine/notes.txt'), 'utf8'),

@@ -140,7 +140,7 @@ describe('a course on a learning platform', () => {
     const before = fs.readFileSync(at('course.zip'))
     await expect(build({ lms: 'scorm' })).rejects.toThrow('Build with --per-lesson')
     fs.rmSync(at('lessons/01-part/02-hello'), { recursive: true })
-    await expect(build({ lms: 'scorm', perLesson: true })).rejects.toThrow('1 lesson that the course now lacks')
+    await expect(build({ lms: 'scorm', perLesson: true })).rejects.toThrow('1 lesson no longer in the course')
     expect(fs.readFileSync(at('course.zip'))).toEqual(before)
   })
 

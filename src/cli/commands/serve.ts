@@ -8,6 +8,7 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { plural } from '../../lib/plural.ts'
+import { loadLessonsCached } from '../../publish/rebuild/cached-lessons.ts'
 import { settleAttempts } from '../../school/attempts/timed-attempt.ts'
 import { backUpBefore, backUpDaily } from '../../school/backup/automatic.ts'
 import { repeatDeletions, saveDeletions } from '../../school/backup/deletions.ts'
@@ -63,23 +64,26 @@ export interface ServeCommand extends WorkerCommand {
 
 const say = (text: string): void => void process.stderr.write(`${text}\n`)
 
-const DIFFERS = 'another course, withheld folder, --random-runs or version of Faultline'
+const DIFFERS = 'a different course, withheld folder, --random-runs or version of Faultline'
 
 /** `faultline serve COURSE`: runs a school. Its log goes to stdout as JSON lines, and what is for people to stderr. */
 export async function serveCommand(folder: string, options: ServeCommand): Promise<number> {
   // [SC60] Left to itself, V8 lets hundreds of megabytes of garbage pile up while a large class is read or backed up.
   setFlagsFromString('--heap-growing-percent=50')
   setFlagsFromString('--semi-space-growth-factor=1')
+  // By default, V8 spends longer optimising the embedded database's start than that start takes. What a class keeps
+  // busy is still optimised, within its first seconds.
+  setFlagsFromString('--wasm-tiering-budget=400000000')
   const { data, backups = path.join(data, 'backups'), jobs = defaultJobs() } = options
   if (jobs === 0 && databaseUrl() === undefined)
     throw new UsageError('with --jobs 0, nothing would be graded: workers cannot reach the embedded database.')
   if (options.dryRun && databaseUrl() === undefined && !fs.existsSync(getEmbeddedDatabasePath(data)))
-    throw new UsageError(`${data} holds no school to compare the course with. Name the school’s folder with --data.`)
-  const course = await readSchoolCourse(folder, options.withheld)
+    throw new UsageError(`${data} contains no school to compare the course with. Pass its folder with --data.`)
+  const course = await readSchoolCourse(folder, options.withheld, loadLessonsCached)
   await using running = new AsyncDisposableStack()
   // On PostgreSQL, a dry run needs no folder, so the school can go on running.
   if (!options.dryRun || databaseUrl() === undefined)
-    running.defer(lockDataFolder(data, 'Stop it first, or name another folder with --data.'))
+    running.defer(lockDataFolder(data, 'Stop it first, or choose another folder with --data.'))
   const log = createLog()
   const [place, given] = [resolveDatabaseLocation(data), { course, log, now: Date.now }]
   if (options.dryRun) return await tryCourse(place, given, options, say)
@@ -99,7 +103,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   await applyChange(school, change)
   await finishUpgrades(school, say)
   const deleted = await repeatDeletions(school)
-  if (deleted > 0) say(`The school has repeated ${plural(deleted, 'deletion')} of accounts that came after its backup.`)
+  if (deleted > 0) say(`The restored backup had ${plural(deleted, 'deleted account')}, now deleted again.`)
   // [SC59] Nothing is about to change, so a full disk for backups is no reason to keep a class out.
   await backUpDaily(school, backups).catch((error: unknown) => say(`warning: ${getErrorMessage(error)}`))
   running.defer(startPeriodicTask(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
@@ -123,9 +127,9 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   const server = await listen(school, { ...options, origin: options.url, site: [site] })
   running.defer(() => server.close())
   const link = await ownerLink(school, server.origin, options.ownerLink)
-  if (server.metricsPort !== undefined) say(`Its metrics are at /metrics on port ${server.metricsPort}`)
+  if (server.metricsPort !== undefined) say(`Metrics are at /metrics on port ${server.metricsPort}`)
   say(`The school is at ${server.origin}`)
-  if (link !== null) say(`To become its owner, open this link. It works once:\n\n  ${link}\n`)
+  if (link !== null) say(`To become its owner, open this link. It works only once:\n\n  ${link}\n`)
   await interrupted
   log.info('stopping')
   return OK
@@ -135,7 +139,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
 async function serveCourse({ db, log }: School, digest: string): Promise<() => Promise<void>> {
   const claim = () => claimCourse(db, digest, databaseUrl() === undefined)
   if (!(await claim())) {
-    say(`A server with ${DIFFERS} uses this database. This one starts 15 s after that has stopped.`)
+    say(`A server with ${DIFFERS} is using this database. This server will start 15 s after that one stops.`)
     while (!(await claim())) await pause(CONFIRM_MS)
   }
   return startPeriodicTask(CONFIRM_MS, log, 'confirming the course', async () => {
@@ -147,7 +151,7 @@ async function serveCourse({ db, log }: School, digest: string): Promise<() => P
 export async function workerCommand(folder: string, options: WorkerCommand): Promise<number> {
   const url = databaseUrl()
   if (url === undefined)
-    throw new UsageError('a worker needs the school’s PostgreSQL. Set DATABASE_URL as for `faultline serve`.')
+    throw new UsageError('a worker needs the school’s PostgreSQL database. Set DATABASE_URL as for `faultline serve`.')
   const course = await readSchoolCourse(folder, options.withheld)
   await using running = new AsyncDisposableStack()
   const log = createLog()

@@ -37,7 +37,7 @@ export async function collectAutograderContents(
   const { name, exposure } = TRAITS[platform]
   if (sitting && exposure !== null) {
     throw new UsageError(
-      `${id} is a drill or an exam, and grading it takes its tasks and their solutions. On ${name} ` +
+      `${id} is a drill or an exam, and grading it requires its tasks and their solutions. On ${name} ` +
         `learners could read them, because ${exposure}. Use --autograder gradescope, or faultline grade.`,
     )
   }

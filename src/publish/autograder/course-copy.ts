@@ -104,6 +104,8 @@ async function surroundings(
     furtherBefore,
     testOut,
     shortCourse,
+    onCall,
+    skills,
     guards = chosenBy !== undefined,
     ...kept
   } = settings
@@ -111,7 +113,7 @@ async function surroundings(
   const course = path.join(lessons, 'course.yaml')
   if (isListed) files['lessons/course.yaml'] = stringify({ ...kept, guards, parts })
   // These name lessons that are not copied.
-  else if (further ?? furtherBefore ?? testOut ?? shortCourse)
+  else if (further ?? furtherBefore ?? testOut ?? shortCourse ?? onCall ?? skills)
     files['lessons/course.yaml'] = stringify({ ...kept, guards })
   else if (fs.existsSync(course)) files['lessons/course.yaml'] = decodeText(fs.readFileSync(course))
   if (template === undefined) return files

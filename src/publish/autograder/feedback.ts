@@ -46,7 +46,7 @@ export const truncateMiddle = (text: string, most = MAX_MESSAGE_LENGTH): string 
   ).toWellFormed()
 
 const ON_WITHHELD_SEED = "It passes on the lesson's own seeds, but fails on one that your instructor added."
-const brokenGuard = (cost: number): string => `This worked in the starter. Breaking it costs ${plural(cost, 'point')}.`
+const brokenGuard = (cost: number): string => `The starter passed this. Failing it costs ${plural(cost, 'point')}.`
 
 /** [AG3] Turns a grade into feedback for the learner. */
 export function buildFeedback(grade: Grade, withheldSeeds: readonly number[]): Feedback {

@@ -51,7 +51,7 @@ export function gradescopeResults(
   if (visibility !== 'visible') {
     // [AG8] The overall output is always visible, and the notes say whether a sitting was passed.
     if (notes.length > 0) tests.unshift({ name: 'Notes', output: notes.join('\n'), visibility })
-    return { ...results, output: 'Your work has arrived. You will see your result when it is released.' }
+    return { ...results, output: 'Your submission was received. You will see your result when it is released.' }
   }
   // Gradescope hides the total while a test is hidden, because it would give away the test's result.
   const total = rows.some(({ withheld }) => withheld)

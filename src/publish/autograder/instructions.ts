@@ -59,7 +59,7 @@ function notes({ manifest, packageLists, variants, isWithheld }: BuiltAutograder
   const { name, minutes, exposure } = TRAITS[platform]
   const isPublic = exposure !== null
   return [
-    !isPublic && `Keep the zip private: it contains the solution${isWithheld ? ' and what you withhold' : ''}.`,
+    !isPublic && `Keep the zip private: it contains the solution${isWithheld ? ' and your withheld files' : ''}.`,
     !isPublic &&
       'Work that gets no grade appears as an error of the autograder, whose output tells you why. Look for such ' +
         'submissions before you publish the grades.',
@@ -71,11 +71,11 @@ function notes({ manifest, packageLists, variants, isWithheld }: BuiltAutograder
       `The solution is left out, except for the packages that it lists in ${packageLists.join(', ')}.`,
     isPublic &&
       variants > 1 &&
-      `The lesson has ${plural(variants, 'variant')}. The template holds the first; all are graded.`,
+      `The lesson has ${plural(variants, 'variant')}. The template contains the first; all are graded.`,
     randomRuns < GRADED_RUNS &&
       `To fit the limit of ${minutes} minutes on ${name}, checks with random faults make ` +
         `${randomRuns} runs. faultline grade makes ${GRADED_RUNS}, and so finds rarer mistakes.`,
-    scale > 1 && `Classroom 50 takes only whole numbers, so each point counts as ${scale} there.`,
+    scale > 1 && `Classroom 50 accepts only whole numbers, so each point counts as ${scale} there.`,
     packages.length > 0 && `For each submission, pip fetches ${packages.join(', ')}.`,
   ].filter((note) => note !== false)
 }

@@ -85,7 +85,7 @@ export function assertReplaceableOutput(platform: Platform, out: string): void {
   if (!found) return
   if (platform === 'gradescope' ? found.isFile() && isOurZip(out) : found.isDirectory() && isUsableFolder(out)) return
   throw new UsageError(
-    `${out} exists and holds something other than a built autograder, so it was not replaced. ` +
+    `${out} exists and contains something other than a built autograder, so it was not replaced. ` +
       'Choose another name with --out.',
   )
 }

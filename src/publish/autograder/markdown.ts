@@ -23,12 +23,13 @@ export function markdownReport(title: string, { points, pointsMax, notes, blocke
   const parts = [`## ${inline(title)}: ${points} of ${pointsMax} points`, ...notes.map(block)]
   if (blocker) parts.push(`### ${inline(blocker.title)}`, block(blocker.text))
   if (rows.length > 0) parts.push(['| Result | Check | Points |', '|---|---|--:|', ...rows.map(tableRow)].join('\n'))
-  if (rows.some(({ guard }) => guard)) parts.push('A guard checks what already worked. Breaking it costs points.')
+  if (rows.some(({ guard }) => guard))
+    parts.push('A guard is a check that the starter passes. Failing it costs points.')
   let report = parts.join('\n\n')
   for (const { name, text } of rows.filter((row) => row.text !== '')) {
     const detail = `\n\n### ${inline(name)}\n\n${block(text)}`
     if (report.length + detail.length > MAX_REPORT_LENGTH)
-      return `${report}\n\nThere is no room to explain the other failures.\n`
+      return `${report}\n\nThe report is too long to show the remaining failures.\n`
     report += detail
   }
   return `${report}\n`

@@ -25,7 +25,7 @@ export function checkOptions({ autograder, withheld, downloadFrom }: AutograderO
   }
   if (autograder === 'gradescope') {
     if (downloadFrom === undefined) return
-    throw new UsageError("Gradescope's zip contains Faultline already. Leave out --download-from.")
+    throw new UsageError("Gradescope's zip already contains Faultline. Leave out --download-from.")
   }
   if (downloadFrom === undefined) {
     throw new UsageError(
@@ -58,12 +58,12 @@ export function resolveLessonOption(courseDir: string, given: string | undefined
   if (found !== null) return found
   const course = fs.existsSync(courseDir) ? openCourse(courseDir) : null
   const [first, second] = course?.lessons ?? []
-  if (!course || !first) throw new UsageError(`${courseDir} has no lessons. Name the lesson's folder with --lesson.`)
+  if (!course || !first) throw new UsageError(`${courseDir} has no lessons. Pass the lesson's folder with --lesson.`)
   const example = first.isBuiltIn ? fullName(first) : first.folder
   if (given !== undefined) {
-    const help = didYouMean(given, courseDir).trim() || `Name one such as ${example}.`
+    const help = didYouMean(given, courseDir).trim() || `Pass a name such as ${example}.`
     throw new UsageError(`there is no lesson ${given}. ${help}`)
   }
-  if (second) throw new UsageError(`an autograder grades one lesson. Say which: --lesson ${example}`)
+  if (second) throw new UsageError(`an autograder grades one lesson. Choose it with --lesson ${example}`)
   return toLessonLocation(course, first)
 }

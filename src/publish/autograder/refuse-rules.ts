@@ -26,7 +26,7 @@ export async function refuseUnappliedRules(dir: string, { id, sitting }: Lesson)
         line: lineOf(...parents, key),
         key: [...parents, key].join('.'),
         message: 'an autograder cannot apply this rule',
-        help: 'Remove it here, and arrange it in Gradescope or in your gradebook. To keep it, use faultline grade.',
+        help: 'Remove it here, and set it up in Gradescope or in your gradebook. To keep it, use faultline grade.',
       }))
   const own = Object.entries(data!.lessons).filter(([lesson]) => lesson === id || id.endsWith(`/${lesson}`))
   const problems = [

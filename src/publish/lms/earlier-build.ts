@@ -8,7 +8,7 @@ import { describeLostScos } from './scorm-advice.ts'
 
 /** [K41] Refuses a build that would take from learners what they have done with the build that it replaces. */
 
-const NEW_ACTIVITY = 'If no learner has used it, delete it. For a new activity, name another file with --out.'
+const NEW_ACTIVITY = 'If no learner has used it, delete it. For a new activity, choose another file with --out.'
 
 /** `course`: the course's name on the platform. `scos`: those of the new package; null for cmi5. */
 export function assertPackageKeepsWork(out: string, course: string, scos: readonly string[] | null): void {
@@ -31,7 +31,7 @@ function assertSameCourse(out: string, page: string, course: string, wayOut: str
   const earlier = readPlatformCourse(page)
   if (earlier === undefined || earlier === course) return
   throw new UsageError(
-    `${out} stores learners' work under another name, where this build would not find it. ` +
+    `${out} stores learners' work under a different course id, so this build would not find it. ` +
       `If it is the same course, put this line into lessons/course.yaml:\n  id: ${earlier}\n${wayOut}`,
   )
 }

@@ -47,7 +47,7 @@ function addressOf(flag: string, given: string): URL {
   const text = given.trim()
   if (!isSecureAddress(text) || text.includes('*')) {
     const example = `https://${text.replace(/^\w+:\/\/|\*\.?/g, '') || 'school.example'}`
-    throw new UsageError(`${flag} ${given}: give a complete https address without wildcards, such as ${example}`)
+    throw new UsageError(`${flag} ${given}: use a complete https address without wildcards, such as ${example}`)
   }
   return new URL(text)
 }

@@ -12,7 +12,7 @@ import { imsManifest, extractScoIds } from './scorm.ts'
 export type PackageKind = PlatformOfPage['kind']
 const MANIFEST: Record<PackageKind, string> = { scorm: 'imsmanifest.xml', cmi5: 'cmi5.xml' }
 
-const COMPRESSED_ALREADY = /\.(gz|br|xz|png|woff2?)$|(^|\/)sources\.zip$/
+const COMPRESSED_ALREADY = /\.(gz|br|xz|png|woff2?)$/
 /** fflate writes local time. A fixed time makes the package of the same course identical each time. */
 const MTIME = new Date(1980, 0, 1)
 
@@ -47,9 +47,7 @@ export function assertReplaceablePackage(file: string): void {
     namesIn(fs.readFileSync(file)).some((name) => Object.values(MANIFEST).includes(name))
   )
     return
-  throw new UsageError(
-    `${file} exists, and is no package of a course. Name another file with --out, so that nothing in this one is lost.`,
-  )
+  throw new UsageError(`${file} already exists and is not a course package. Choose another file with --out.`)
 }
 
 /** Returns the text of a file in a package; '' if either is missing. */

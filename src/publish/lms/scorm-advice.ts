@@ -36,7 +36,7 @@ export function describeLostScos(before: readonly string[], scos: readonly strin
     return `has ${layout}. ${danger} all of your learners' results. Build ${flag} --per-lesson.`
   }
   return (
-    `has ${plural(lost.length, 'lesson')} that the course now lacks: ${lost.join(', ')}. ` +
-    `${danger} your learners' results there. A lesson is identified by its folder, so keep the folder's name.`
+    `has ${plural(lost.length, 'lesson')} no longer in the course: ${lost.join(', ')}. ` +
+    `${danger} your learners' results for them. A lesson is identified by its folder, so keep the folder's name.`
   )
 }

@@ -26,8 +26,10 @@ export async function writePackage(course: SiteCourse, out: string, options: Pac
   const { kind, perLesson, local, leftOut, index, site } = options
   const outline = buildCourseOutline(course)
   const write = (folder: string): void => writeAtomic(out, packageSite(kind, outline, folder, { perLesson }))
-  if (site === undefined)
-    return makeSite(course, out, { local, leftOut, index, platform: { kind, course: outline.name } }, write)
+  if (site === undefined) {
+    await makeSite(course, out, { local, leftOut, index, platform: { kind, course: outline.name } }, write)
+    return
+  }
   const { page } = await pageForAnyCourse()
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-launcher-'))
   try {

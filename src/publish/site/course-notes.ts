@@ -20,7 +20,7 @@ export function noteOnOrder(course: Course): string[] {
   const lessons = course.isListed ? buildCatalogue(course).flatMap((part) => part.lessons) : []
   return lessons.flatMap(({ id, buildsOn }, i) => {
     const later = lessons.slice(i + 1).filter((one) => buildsOn.includes(one.id))
-    return later.length === 0 ? [] : [`${id} comes before what it builds on: ${later.map((one) => one.id).join(', ')}.`]
+    return later.length === 0 ? [] : [`${id} comes before its prerequisites: ${later.map((one) => one.id).join(', ')}.`]
   })
 }
 

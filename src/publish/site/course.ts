@@ -45,6 +45,8 @@ export interface SiteCourse {
 interface SiteOptions {
   /** Use only these lessons. */
   some?: LessonOnDisk[]
+  /** All the course's lessons, if they are loaded already. */
+  loaded?: LessonOnDisk[]
   /** [D11] false: leave the solutions out. */
   solutions?: boolean | undefined
   /** [SC31] A school deals the exams' tasks, so the site has none. */
@@ -54,12 +56,12 @@ interface SiteOptions {
 /** `root` is the folder that contains lessons/. */
 export async function siteCourse(
   root: string,
-  { some, solutions = true, dealsExams }: SiteOptions = {},
+  { some, loaded, solutions = true, dealsExams }: SiteOptions = {},
 ): Promise<SiteCourse> {
   const read = readCourse(root)
   warnOfMisplaced(read)
   const { settings: course, folder } = read
-  const all = some ?? (await loadLessons(root))
+  const all = some ?? loaded ?? (await loadLessons(root))
   const whole = all.filter((one) => one.problems.length === 0)
   const shown = solutions ? whole : whole.map(withoutSolution)
   const text = textOfCourse(read, shown)

@@ -51,8 +51,8 @@ export const sizeOfFolder = (folder: string): number =>
   listFiles(folder).reduce((sum, name) => sum + fs.statSync(path.join(folder, name)).size, 0)
 
 /** Makes the build fail if a file is too large for a host, before the host itself refuses it. */
-function refuseLargeFiles(folder: string): void {
+export function refuseLargeFiles(folder: string): void {
   const large = listFiles(folder).filter((name) => fs.statSync(path.join(folder, name)).size > MAX_HOSTED_FILE_BYTES)
   if (large.length > 0)
-    throw new Error(`${large.join(', ')}: larger than 25 MiB, the most that Cloudflare Pages takes of a file`)
+    throw new Error(`${large.join(', ')}: larger than 25 MiB, the file size limit of Cloudflare Pages`)
 }

@@ -1,17 +1,20 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { AUTHORING } from '../../contract/authoring-library.ts'
+import { INDEX_SETTING } from '../../contract/packages.ts'
 import { LAUNCHER_SCRIPT } from '../lms/launcher.ts'
 import { writeIndexSetting, type IndexSetting } from '../../node/packages/index-setting.ts'
 import { Progress } from '../../node/system/step-progress.ts'
 import { pageForAnyCourse, ensureXzFile } from './built-page.ts'
+import { addVariants } from './compress.ts'
 import type { SiteCourse } from './course.ts'
-import { finishSite } from './finish-site.ts'
+import { finishSite, refuseLargeFiles } from './finish-site.ts'
 import type { OptionalPart } from './optional-parts.ts'
 import { isPackedOfEditor } from './pack-editor.ts'
 import { pageFiles, type HostedPage, type PlatformOfPage } from './page.ts'
+import type { XzSource } from './xz.ts'
 
-interface SiteOptions {
+export interface SiteOptions {
   /** Quick to build, but larger. */
   local: boolean
   leftOut: readonly OptionalPart[]
@@ -21,6 +24,17 @@ interface SiteOptions {
   hosted?: HostedPage | undefined
   /** A school serves the site. */
   isSchool?: boolean
+  /** What `pageForAnyCourse` has returned, if it has been asked already. */
+  from?: { page: string; image: string }
+  /** [K61] Make only the files that depend on the course. */
+  omitsCommon?: boolean
+}
+
+interface MadeSite {
+  /** Whether a file of the site depends on the course. The others are common to all sites with these options. */
+  isOfCourse(name: string): boolean
+  /** False if xz was wanted, but not available. */
+  isCompressed: boolean
 }
 
 /** WebContainers need headers that learning platforms do not send. */
@@ -30,16 +44,17 @@ const OF_WEB_CONTAINERS = ['host', 'isolated.html']
 export async function makeSite(
   { look, inPage, files }: SiteCourse,
   out: string,
-  { local, leftOut, index, platform, hosted, isSchool }: SiteOptions,
+  { local, leftOut, index, platform, hosted, isSchool, from, omitsCommon }: SiteOptions,
   finish: (folder: string) => void,
-): Promise<void> {
-  const { page, image } = await pageForAnyCourse()
+): Promise<MadeSite> {
+  const { page, image } = from ?? (await pageForAnyCourse())
   // A name that no user would choose, and the same each time, so that a killed build's folder is cleared away.
   const next = path.join(path.dirname(out), `.${path.basename(out)}.faultline-next`)
   fs.rmSync(next, { recursive: true, force: true })
   const progress = new Progress('Site')
   try {
-    fs.cpSync(page, next, { recursive: true, filter: (file) => !isPackedOfEditor(file) })
+    const isCopied = (file: string): boolean => !isPackedOfEditor(file) && path.basename(file) !== LAUNCHER_SCRIPT
+    if (!omitsCommon) fs.cpSync(page, next, { recursive: true, filter: isCopied })
     const own = pageFiles((name) => fs.readFileSync(path.join(page, name), 'utf8'), {
       look,
       inPage,
@@ -53,16 +68,28 @@ export async function makeSite(
       fs.writeFileSync(path.join(next, name), content)
     }
     writeIndexSetting(next, index)
-    fs.rmSync(path.join(next, LAUNCHER_SCRIPT))
     if (platform)
       for (const name of [...OF_WEB_CONTAINERS, AUTHORING]) fs.rmSync(path.join(next, name), { recursive: true })
     const target = local ? 'local' : platform ? 'platform' : 'host'
     // Brotli would take most of a minute, and few hosts serve such files.
     const variants = local || platform ? [] : (['gz'] as const)
-    const from = { image, editor: path.join(page, 'editor') }
-    await finishSite(next, { ...from, target, variants, xzOf: local ? undefined : ensureXzFile, leftOut }, progress)
+    let isCompressed = true
+    const xzOf: XzSource = async (job) => {
+      const file = await ensureXzFile(job)
+      isCompressed &&= file !== null
+      return file
+    }
+    if (omitsCommon) {
+      await addVariants(next, variants)
+      refuseLargeFiles(next)
+    } else {
+      const editor = path.join(page, 'editor')
+      await finishSite(next, { image, editor, target, variants, xzOf: local ? undefined : xzOf, leftOut }, progress)
+    }
     progress.note('done')
     finish(next)
+    const names = new Set([...files.keys(), ...own.keys(), INDEX_SETTING])
+    return { isOfCourse: (name) => names.has(name) || names.has(name.replace(/\.gz$/, '')), isCompressed }
   } finally {
     fs.rmSync(next, { recursive: true, force: true })
     progress.end()

@@ -32,8 +32,8 @@ export async function packEditor(editor: string, folder: string, packing: Packin
       part ? storeStandIns(further, leftOutMessage(part.name), folder) : store(FURTHER_SOURCES, storedZip(further)),
     )
   } else {
-    writeAtomic(path.join(folder, SOURCES), sources!)
-    files.push(describe(SOURCES, sources!))
+    // The files in it are compressed already, but its thousands of headers are not.
+    files.push(store(SOURCES, sources!))
   }
   const manifest: EditorManifest = {
     files: await Promise.all([...files, store(PYRIGHT, pyright!), store(RUFF, ruff!)]),

@@ -41,8 +41,8 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   }
   throw new Error(
     tries === 1
-      ? `port ${options.port} is taken`
-      : `no free port from ${options.port} to ${options.port + tries - 1}; name another with --port`,
+      ? `port ${options.port} is in use`
+      : `no free port from ${options.port} to ${options.port + tries - 1}; choose another with --port`,
   )
 }
 

@@ -20,7 +20,7 @@ const OF_HOSTS = /^(\..*|CNAME|_headers|_redirects|vercel\.json|netlify\.toml|RE
 export function assertSiteFolder(out: string): void {
   if (!fs.existsSync(out) || isSite(out) || listOwnFiles(out, SITE).length > 0) return
   if (fs.statSync(out).isDirectory() && fs.readdirSync(out).every((name) => OF_HOSTS.test(name))) return
-  throw new UsageError(`${out} is not empty, and is no site of a course. Name another folder with --out.`)
+  throw new UsageError(`${out} is not empty and is not a course site. Choose another folder with --out.`)
 }
 
 const isSite = (folder: string): boolean =>

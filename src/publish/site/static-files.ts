@@ -28,7 +28,7 @@ export function staticFiles(roots: readonly string[], base = '/'): RequestListen
       const precompressed = !isNear(c.env.incoming) || fs.statSync(file).size <= WORTH_PACKING_FOR_NEAR
       return serveStatic({ path: file, precompressed, onFound: (sent) => addHeaders(c, file, sent) })(c, next)
     })
-    .all('*', (c) => c.text('Only GET and HEAD are answered here.\n', 405, { allow: 'GET, HEAD' }))
+    .all('*', (c) => c.text('Only GET and HEAD are supported here.\n', 405, { allow: 'GET, HEAD' }))
   const listener = getRequestListener(app.fetch, { overrideGlobalObjects: false })
   return (request, response) => void listener(request, response.setHeader('x-content-type-options', 'nosniff'))
 }

@@ -63,7 +63,7 @@ export async function encodeXz(job: XzJob, level = BEST): Promise<string> {
 /** Like `encodeXz`, but warns and returns null if this machine cannot do it. */
 export const tryXz = (job: XzJob, level = BEST): Promise<string | null> =>
   encodeXz(job, level).catch((error: unknown) => {
-    warnOnce(`The site will be larger, because it has to do without xz. ${getErrorMessage(error)}`)
+    warnOnce(`The site will be larger, because xz compression is not available. ${getErrorMessage(error)}`)
     return null
   })
 
@@ -92,7 +92,7 @@ function encode(job: XzJob, level: number, target: string): Promise<void> {
       }
       fs.rmSync(temp, { force: true })
       const without = reason.includes('_lzma')
-        ? ` ${command} was built without lzma: name another Python, PYTHON=/path/to/python3.`
+        ? ` ${command} was built without lzma: choose another Python with PYTHON=/path/to/python3.`
         : ''
       reject(new Error(`${job.name} could not be compressed.${without}\n${reason.trim().slice(-1000)}`))
     })

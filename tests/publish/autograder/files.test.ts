@@ -223,7 +223,7 @@ describe('the options', () => {
     for (const given of [path.join(dir, HELLO), '01-part/01-hello', '01-hello', '01-hello/', HELLO]) {
       expect(resolveLessonOption(dir, given).folder, given).toBe(path.join(dir, HELLO))
     }
-    expect(() => resolveLessonOption(dir, undefined)).toThrow(/one lesson. Say which/)
+    expect(() => resolveLessonOption(dir, undefined)).toThrow(/one lesson. Choose it/)
     expect(() => resolveLessonOption(dir, '01-helo')).toThrow(/Did you mean 01-hello/)
   })
 

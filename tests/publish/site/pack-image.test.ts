@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { XzReadableStream } from 'xz-decompress'
 import { listFiles, sha256 } from '../../../src/node/system/files.ts'
 import { unneededParts } from '../../../src/publish/site/optional-parts.ts'
 import { packImage } from '../../../src/publish/site/pack-image.ts'
@@ -11,8 +12,10 @@ import { listManifestAddresses } from '../../../src/page/device/offline/adapters
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { packSnapshot, PAGE, readSnapshot, type MemoryImage } from '../../../src/process/memory-image.ts'
 import { download } from '../../../src/runtime/local/assets.ts'
+import { SandboxFileStore, type UnpackedMessage } from '../../../src/runtime/local/sandbox-files.ts'
 import { unpack } from '../../../src/runtime/local/unpack.ts'
 import { downloadImage } from '../../../src/runtime/local/download-image.ts'
+import { collectGarbage } from '../../collect-garbage.ts'
 import { tempFolder } from '../../tools/temp.ts'
 
 const bytes = (length: number, seed: number) => Uint8Array.from({ length }, (_, i) => (i * i + seed) >> 3)
@@ -100,6 +103,55 @@ it('packs what an engine needs to begin, code first and the memory last, and eac
   expect([...came.keys()]).toEqual(['pyodide.asm.wasm', 'core.so', 'pyodide.asm.mjs', 'core.pyc', 'snapshot'])
   for (const [name, whole] of came)
     expect(sha256(whole), name).toBe(sha256(CONTENT[name] ?? CONTENT[`libs/${name}`] ?? CONTENT[`${name}.bin`]!))
+})
+
+it('[K43] a sandbox collects its decoder after the last packed byte, and keeps nothing of it', async () => {
+  const folder = await site('host')
+  const packed = fs.readFileSync(path.join(folder, 'first.xz'))
+  const decoder = XzReadableStream as { _moduleInstance?: WebAssembly.Instance }
+  const store = new SandboxFileStore()
+  const collect = vi.fn(() => decoder._moduleInstance === undefined)
+  const post = vi.fn<(message: UnpackedMessage) => void>()
+  await store.finishUnpacking(collect, post)
+  expect(collect).not.toHaveBeenCalled()
+
+  for (const message of [
+    { type: 'manifest', manifest: manifestOf(folder) },
+    { type: 'packed', bytes: packed.subarray(0, -1) },
+  ])
+    store.take(message)
+  const freed = store.finishUnpacking(collect, post)
+  await store.bytes('pyodide.asm.wasm')
+  const dictionary = new WeakRef(decoder._moduleInstance!.exports['memory']!)
+  expect(collect).not.toHaveBeenCalled()
+  for (const message of [packed.subarray(-1), null].map((last) => ({ type: 'packed', bytes: last })))
+    store.take(message)
+  await freed
+  expect(collect.mock.results).toEqual([{ type: 'return', value: true }])
+  await collectGarbage()
+  expect(dictionary.deref()).toBeUndefined()
+  expect(await store.bytes('core.pyc')).toEqual(CONTENT['libs/core.pyc'])
+  expect(post).not.toHaveBeenCalled()
+})
+
+it('[K50] a sandbox sends back all that it has unpacked, if the page would store it', async () => {
+  const folder = await site('host')
+  const manifest = manifestOf(folder)
+  const store = new SandboxFileStore()
+  for (const message of [
+    { type: 'manifest', manifest },
+    { type: 'packed', bytes: fs.readFileSync(path.join(folder, 'first.xz')) },
+    { type: 'packed', bytes: null, isWanted: true },
+  ])
+    store.take(message)
+  await store.consume('pyodide.asm.wasm')
+  const sent = new Map<string, Blob>()
+  await store.finishUnpacking(
+    () => {},
+    ({ name, blob }) => sent.set(name, blob),
+  )
+  expect([...sent.keys()]).toEqual(manifest.first!.parts)
+  expect(sha256(await sent.get('snapshot')!.bytes())).toBe(manifest.snapshot!.sha256)
 })
 
 it('half of it is an error, not half a sandbox', async () => {

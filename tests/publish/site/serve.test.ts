@@ -171,7 +171,7 @@ describe('the static server', () => {
       `Port ${first.port} is in use (another Faultline?), so this one is on port ${second.port}.`,
     )
     expect(announcement(first, first.port)).toBe(`\n  Faultline is at ${first.url}\n  Press Ctrl-C to stop.`)
-    await expect(started({ port: first.port, exact: true })).rejects.toThrow(`port ${first.port} is taken`)
+    await expect(started({ port: first.port, exact: true })).rejects.toThrow(`port ${first.port} is in use`)
   })
 
   it('answers only GET and HEAD', async () => {
