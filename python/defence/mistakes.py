@@ -1,33 +1,40 @@
 """Small mistakes in the lines that a learner has written, of the kinds that a colleague might make."""
 
 import ast
-import hashlib
 import re
-from collections.abc import Callable, Container, Iterator
-from functools import cache
+from collections.abc import Container, Iterator
 from itertools import islice, zip_longest
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import error_paths
 from change import Change, Editor
-from coverage_marks import block_of, mark, users_of
 from moves import rearrangements
 from omissions import omissions
-from project import Definition, Project
+from project import Definition, Patch, Project
+from ranks import digest, rank
 from slips import Slips
 from syntax import bound_by, parse_lines
 
 #: No defence has the time for more.
-MOST_MISTAKES = 160
+MAX_MISTAKES = 160
 #: Mistakes are made for this many lines of definitions, so that the work stays bounded.
-MOST_LINES = 1500
-MOST_REMOVED = 4
+MAX_LINES = 1500
+MAX_REMOVED = 4
 #: The mutator's other mistakes on the error path do not look like anybody's code, or are among the slips.
 PLAUSIBLE = ("catches ", "no timeout", "treats a failure")
 #: No mistake adds these: a block that is empty or never runs, a needless wait, or a method that only a deque has.
 ODD = (r"(?m)^\s*pass$", r"\bawait\b", "while False", r"\.(pop|append)left\b")
 #: Callers seldom notice a change to a statement that sets something up.
 WEIGHTS = {"function": 1.0, "class": 0.6, "variable": 0.3, "statement": 0.1}
+
+
+class Mistake(NamedTuple):
+    id: str
+    definition: Definition
+    line: int
+    patches: list[Patch]
+    #: Its line is not from an earlier milestone.
+    is_new: bool = True
 
 
 class Candidate(NamedTuple):
@@ -37,30 +44,20 @@ class Candidate(NamedTuple):
     is_new: bool
 
 
-def list_mistakes(learner: dict[str, str], given: dict[str, str], starter: dict[str, str], seed: str) -> dict[str, Any]:
+def list_mistakes(project: Project, given: dict[str, str], starter: dict[str, str], seed: str) -> list[Mistake]:
     """`given`: what every learner gets. `starter` also has the earlier milestones, whose lines come last."""
-
-    def rank(name: str, weight: float) -> float:
-        """Sorting by this draws without replacement, in proportion to the weights."""
-        return -((int(_digest(seed, name), 16) / 2**48) ** (1 / weight))
-
-    project = Project({path: text for path, text in learner.items() if text != given.get(path)})
     by_line: dict[tuple[str, int], list[Candidate]] = {}
     for one in _candidates(project, given, starter):
         by_line.setdefault((one.definition.module.path, one.change.span[0]), []).append(one)
     ordered: list[Candidate] = []
     for is_new in (True, False):
         lines = [group for group in by_line.values() if group[0].is_new == is_new]
-        lines.sort(key=lambda group: rank(f"line {group[0].id}", _weight(group)))
-        groups = (sorted(group, key=lambda one: rank(one.id, _prior(one.change) ** 2)) for group in lines)
+        lines.sort(key=lambda group: rank(seed, f"line {group[0].id}", _weight(group)))
+        groups = (sorted(group, key=lambda one: rank(seed, one.id, _prior(one.change) ** 2)) for group in lines)
         # Every line has its turn before any has another.
         turns = (one for turn in zip_longest(*groups) for one in turn if one and _is_plausible(one))
-        ordered += islice(turns, MOST_MISTAKES // 2 if is_new and len(lines) < len(by_line) else MOST_MISTAKES)
-    users = cache(lambda definition: users_of(project, definition))
-    return {
-        "mistakes": [_describe(one, users) for one in ordered[:MOST_MISTAKES]],
-        "marked": {path: mark(path, learner[path]) for path in project.modules},
-    }
+        ordered += islice(turns, MAX_MISTAKES // 2 if is_new and len(lines) < len(by_line) else MAX_MISTAKES)
+    return [_to_mistake(one) for one in ordered[:MAX_MISTAKES]]
 
 
 def _prior(change: Change) -> float:
@@ -73,14 +70,10 @@ def _weight(line: list[Candidate]) -> float:
     return max(_prior(one.change) for one in line) ** 2 * (1 if definition.literal else WEIGHTS[definition.kind])
 
 
-def _digest(*parts: str) -> str:
-    return hashlib.sha256("\0".join(parts).encode()).hexdigest()[:12]
-
-
 def _candidates(project: Project, given: dict[str, str], starter: dict[str, str]) -> Iterator[Candidate]:
-    room = MOST_LINES
+    room = MAX_LINES
     for module in sorted(project.modules.values(), key=lambda one: one.lines == starter.get(one.path, "").split("\n")):
-        written, new = (_lines_beyond(module.lines, files.get(module.path, "")) for files in (given, starter))
+        written, new = (lines_beyond(module.lines, files.get(module.path, "")) for files in (given, starter))
         on_error_paths = [one for one in error_paths.mistakes_in(module.program) if one.what.startswith(PLAUSIBLE)]
         for definition in (part for one in module.definitions for part in (one, *one.methods)):
             own = set(range(definition.first, definition.last + 1))
@@ -98,11 +91,11 @@ def _candidates(project: Project, given: dict[str, str], starter: dict[str, str]
             for change in changes:
                 if change.span[0] in own & written and not change.additions and tuple(change.lines) not in seen:
                     seen.add(tuple(change.lines))
-                    name = _digest(module.path, *change.lines)
+                    name = digest(module.path, *change.lines)
                     yield Candidate(name, definition, change, change.span[0] in new)
 
 
-def _lines_beyond(lines: list[str], other: str) -> set[int]:
+def lines_beyond(lines: list[str], other: str) -> set[int]:
     known = {line.strip() for line in other.split("\n")}
     return {number for number, line in enumerate(lines, 1) if line.strip() not in known}
 
@@ -116,7 +109,7 @@ def _is_plausible(candidate: Candidate) -> bool:
     if any(len(re.findall(word, "\n".join(lines))) > len(re.findall(word, "\n".join(old))) for word in ODD):
         return False
     # Nobody loses a function's result or a whole block, or takes one of a library's names for any other.
-    if len(old) - len(lines) > MOST_REMOVED or _count(after, ast.Return) < _count(before, ast.Return) == 1:
+    if len(old) - len(lines) > MAX_REMOVED or _count(after, ast.Return) < _count(before, ast.Return) == 1:
         return False
     imports = candidate.definition.module.imports
     if candidate.change.prior < 0.4 and _attributes_of(after, imports) - _attributes_of(before, imports):
@@ -156,19 +149,7 @@ def _tidied(lines: list[str], old: list[str]) -> list[str]:
     ]
 
 
-def _describe(candidate: Candidate, users: Callable[[Definition], list[str]]) -> dict[str, Any]:
+def _to_mistake(candidate: Candidate) -> Mistake:
     definition, change = candidate.definition, candidate.change
-    owner = f"{definition.owner.name}." if definition.owner else ""
-    block = block_of(definition, change.span[0])
-    return {
-        "id": candidate.id,
-        "line": change.span[0],
-        "blocks": [block] if block else users(definition),
-        "isDeclaration": block is None,
-        "definition": {
-            "name": owner + definition.name,
-            "kind": definition.kind,
-            "lines": [definition.first, definition.last],
-        },
-        "patch": definition.patch(_tidied(change.lines, definition.lines))._asdict(),
-    }
+    patch = definition.patch(_tidied(change.lines, definition.lines))
+    return Mistake(candidate.id, definition, change.span[0], [patch], candidate.is_new)

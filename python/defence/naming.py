@@ -15,7 +15,11 @@ def name_constant(node: ast.Constant, around: list[ast.AST]) -> str:
     """Returns '' if a literal has no obvious name. `around`: the nodes that contain it, innermost first."""
     value, parent = node.value, around[0]
     call = next((one for one in around[:2] if isinstance(one, ast.Call)), None)
-    if isinstance(value, str):
+    if isinstance(value, str) and not isinstance(parent, ast.Expr):
+        if sql := re.search(r"(?is)^\s*(?=(select|insert|update|delete)\s).*?\b(?:from|into|update)\s+(\w+)", value):
+            return f"{sql[1]}_{sql[2]}".upper()
+        if re.fullmatch(r"[A-Z][a-z]+(-[A-Z][a-z]+)+", value):
+            return f"{value.replace('-', '_')}_HEADER".upper()
         is_message = call is not None and name_of(call.func) in MESSAGES
         return "_".join(re.findall(r"[A-Za-z]+", value)[-3:]).upper() if is_message else ""
     if type(value) not in (int, float):

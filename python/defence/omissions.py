@@ -4,6 +4,7 @@ import ast
 from collections.abc import Iterator, Sequence
 
 from change import Change, Editor
+from editing import drop
 from program import OUTPUT, Edit, Program, is_call_of, name_of
 from project import Definition
 from syntax import walk_head
@@ -49,8 +50,5 @@ def _in_expression(program: Program, node: ast.AST) -> Iterator[tuple[float, int
 def _without_each(
     program: Program, prior: float, items: Sequence[tuple[ast.expr, ast.expr]]
 ) -> Iterator[tuple[float, int, Edit]]:
-    """Each item is given by its first and its last node."""
-    places = [(program.place(first)[0], program.place(last)[1]) for first, last in items]
     for i, (first, _) in enumerate(items):
-        start, end = (places[0][0], places[1][0]) if i == 0 else (places[i - 1][1], places[i][1])
-        yield prior, first.lineno, Edit(start, end, "")
+        yield prior, first.lineno, drop(program, items, i)

@@ -1,14 +1,13 @@
 """Edits that cannot change what a program does. Each states the conditions under which that holds."""
 
 import ast
-import builtins
-import keyword
 import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from editing import Code
 from naming import name_constant, name_result
-from program import Edit, Program, name_of
+from program import Edit, name_of
 from syntax import Function, Jump, bound_by, first_line, last_line
 
 MIRRORED: dict[type[ast.cmpop], str] = {
@@ -40,18 +39,16 @@ class Rewrite(NamedTuple):
 
 
 class Rewrites:
-    def __init__(self, program: Program, taken: set[str]) -> None:
-        self._program = program
-        self._nodes = list(ast.walk(program.tree))
-        self._parents = {child: node for node in self._nodes for child in ast.iter_child_nodes(node)}
-        self._taken = taken | set(re.findall(r"\w+", program.source.decode())) | {*keyword.kwlist, *dir(builtins)}
-        self._may_name = not any(isinstance(one, ast.Call) and name_of(one.func) in REFLECTION for one in self._nodes)
-        self._bindings = [name for one in self._nodes if (name := bound_by(one))]
+    def __init__(self, code: Code) -> None:
+        self._code = code
+        self._program = code.program
+        self._may_name = not any(isinstance(one, ast.Call) and name_of(one.func) in REFLECTION for one in code.nodes)
+        self._bindings = [name for one in code.nodes if (name := bound_by(one))]
 
-    def all(self) -> Iterator[Rewrite]:
-        for node in self._nodes:
+    def within(self, scope: ast.AST) -> Iterator[Rewrite]:
+        for node in ast.walk(scope):
             # `f"{x=}"` prints its source, and a pattern cannot hold a name instead of a value.
-            if any(isinstance(one, ast.JoinedStr | ast.TemplateStr | ast.pattern) for one in self._around(node)):
+            if any(isinstance(one, ast.JoinedStr | ast.TemplateStr | ast.pattern) for one in self._code.around(node)):
                 continue
             match node:
                 case ast.Constant():
@@ -71,28 +68,12 @@ class Rewrites:
                 case ast.Assign([ast.Name() as target], ast.Constant(value)) if node in self._program.tree.body:
                     if type(value) in (int, float, str, bool):
                         end = self._program.place(target)[1]
-                        yield _rewrite("annotate", 1, node, Edit(end, end, f": {type(value).__name__}"))
+                        yield rewrite_of("annotate", 1, node, Edit(end, end, f": {type(value).__name__}"))
             if isinstance(node, ast.stmt):
                 yield from self._extract_variable(node)
 
-    def _around(self, node: ast.AST) -> Iterator[ast.AST]:
-        while node in self._parents:
-            node = self._parents[node]
-            yield node
-
     def _is_free(self, name: str) -> bool:
-        return self._may_name and name.isidentifier() and not name.startswith("_") and name not in self._taken
-
-    def _begins_line(self, node: ast.stmt) -> bool:
-        """False for `elif`, and for a statement after a colon or a semicolon."""
-        start = self._program.place(node)[0]
-        return (
-            not self._program.source[start - node.col_offset : start].strip() and self._program.text(node)[:4] != "elif"
-        )
-
-    def _indent(self, node: ast.stmt) -> str:
-        start = self._program.place(node)[0]
-        return self._program.source[start - node.col_offset : start].decode()
+        return self._may_name and self._code.is_free(name)
 
     def _is_from_framework(self, name: str) -> bool:
         imports = (one for one in self._program.tree.body if isinstance(one, ast.ImportFrom) and not one.level)
@@ -101,14 +82,14 @@ class Rewrites:
 
     def _extract_constant(self, node: ast.Constant) -> Iterator[Rewrite]:
         """A new global, bound once before the statement, has the same value as the literal."""
-        around = list(self._around(node))
+        around = list(self._code.around(node))
         top, name = around[-2], name_constant(node, around)
-        if isinstance(top, ast.stmt) and self._begins_line(top) and self._is_free(name):
+        if isinstance(top, ast.stmt) and self._code.has_own_lines(top) and self._is_free(name):
             lines = self._program.source.splitlines(keepends=True)
             at = sum(map(len, lines[: first_line(top) - 1]))
             gap = "\n\n\n" if isinstance(top, Function | ast.ClassDef) else "\n"
-            definition = Edit(at, at, f"{name} = {self._program.text(node)}{gap}")
-            yield _rewrite("constant", 2, node, definition, self._program.replace(node, name))
+            definition = Edit(at, at, f"{name} = {_standing_alone(self._program.text(node))}{gap}")
+            yield rewrite_of("constant", 2, node, definition, self._program.replace(node, name))
 
     def _extract_variable(self, node: ast.stmt) -> Iterator[Rewrite]:
         """What a statement evaluates first, and only once, can be evaluated just before it."""
@@ -125,30 +106,28 @@ class Rewrites:
                 pass
             case _:
                 return
-        scope = next((one for one in self._around(node) if isinstance(one, Function | ast.ClassDef)), None)
+        scope = next((one for one in self._code.around(node) if isinstance(one, Function | ast.ClassDef)), None)
         name = next(filter(self._is_free, name_result(node, value)), None)
-        if name and isinstance(scope, Function) and self._begins_line(node):
+        if name and isinstance(scope, Function) and self._code.has_own_lines(node):
             text, start = self._program.text(value), self._program.place(node)[0]
-            assignment = Edit(
-                start, start, f"{name} = {f'({text})' if _needs_brackets(text) else text}\n{self._indent(node)}"
-            )
-            yield _rewrite("variable", 2, value, assignment, self._program.replace(value, name))
+            assignment = Edit(start, start, f"{name} = {_standing_alone(text)}\n{self._code.indent(node)}")
+            yield rewrite_of("variable", 2, value, assignment, self._program.replace(value, name))
 
     def _mirror(self, node: ast.Compare) -> Iterator[Rewrite]:
         """Python falls back on the mirrored operator. Plain operands have no effects whose order could matter."""
         left, right, symbol = node.left, node.comparators[0], MIRRORED.get(type(node.ops[0]))
-        if len(node.ops) == 1 and symbol and _is_plain(left) and _is_plain(right):
+        if len(node.ops) == 1 and symbol and is_plain(left) and is_plain(right):
             weight = 0.3 if isinstance(right, ast.Constant) else 2
             text = f"{self._program.text(right)} {symbol} {self._program.text(left)}"
-            yield _rewrite("mirror", weight, node, self._program.replace(node, text))
+            yield rewrite_of("mirror", weight, node, self._program.replace(node, text))
 
     def _reorder_keywords(self, node: ast.Call) -> Iterator[Rewrite]:
         if isinstance(node.func, ast.Name) and node.func.id in DECLARATIONS and self._is_from_framework(node.func.id):
             for pair in zip(node.keywords, node.keywords[1:], strict=False):
-                if all(one.arg and _is_plain(one.value) for one in pair):
+                if all(one.arg and is_plain(one.value) for one in pair):
                     texts = [f"{one.arg}={self._program.text(one.value)}" for one in reversed(pair)]
                     edits = (Edit(*self._program.place(one), text) for one, text in zip(pair, texts, strict=True))
-                    yield _rewrite("order", 1.5, node, *edits)
+                    yield rewrite_of("order", 1.5, node, *edits)
 
     def _name_arguments(self, node: ast.Call) -> Iterator[Rewrite]:
         """The arguments keep their order, and the callee's parameters are known."""
@@ -169,26 +148,26 @@ class Rewrites:
         )
         if 0 < len(starts) <= len(parameters) and is_bare:
             edits = (Edit(start, start, f"{parameter}=") for start, parameter in zip(starts, parameters, strict=False))
-            yield _rewrite("keywords", 1.5, node, *edits)
+            yield rewrite_of("keywords", 1.5, node, *edits)
 
     def _negation(self, test: ast.expr) -> str:
         """Only for a condition, where nothing but its truth matters."""
         program = self._program
         match test:
-            case ast.UnaryOp(ast.Not(), operand) if _is_plain(operand):
+            case ast.UnaryOp(ast.Not(), operand) if is_plain(operand):
                 return program.text(operand)
             case ast.Compare(left, [operator], [right]) if (
-                type(operator) in NEGATED and _is_plain(left) and _is_plain(right)
+                type(operator) in NEGATED and is_plain(left) and is_plain(right)
             ):
                 return f"{program.text(left)} {NEGATED[type(operator)]} {program.text(right)}"
             case _:
-                return f"not {program.text(test)}" if _is_plain(test) else f"not ({program.text(test)})"
+                return f"not {program.text(test)}" if is_plain(test) else f"not ({program.text(test)})"
 
     def _exchange_values(self, node: ast.IfExp) -> Iterator[Rewrite]:
-        if _is_plain(node.body) and _is_plain(node.orelse):
+        if is_plain(node.body) and is_plain(node.orelse):
             body, other = self._program.text(node.body), self._program.text(node.orelse)
             text = f"{other} if {self._negation(node.test)} else {body}"
-            yield _rewrite("branches", 2, node, self._program.replace(node, text))
+            yield rewrite_of("branches", 2, node, self._program.replace(node, text))
 
     def _block(self, body: list[ast.stmt]) -> Edit:
         start, end = self._program.place(body[0])[0], self._program.place(body[-1])[1]
@@ -199,7 +178,7 @@ class Rewrites:
         nodes = [one for statement in body for one in ast.walk(statement)]
         strings = (one for one in nodes if isinstance(one, ast.Constant | ast.JoinedStr | ast.TemplateStr))
         return (
-            all(map(self._begins_line, body))
+            all(map(self._code.has_own_lines, body))
             and all(one.lineno == one.end_lineno for one in strings)
             and not any(isinstance(one, Function | ast.ClassDef | ast.Global | ast.Nonlocal) for one in nodes)
         )
@@ -209,21 +188,21 @@ class Rewrites:
         if (
             node.orelse
             and all(map(self._can_move, branches))
-            and self._indent(node.body[0]) == self._indent(node.orelse[0])
+            and self._code.indent(node.body[0]) == self._code.indent(node.orelse[0])
         ):
             one, other = map(self._block, branches)
             test = self._program.replace(node.test, self._negation(node.test))
-            yield _rewrite("branches", 2, node, test, one._replace(text=other.text), other._replace(text=one.text))
+            yield rewrite_of("branches", 2, node, test, one._replace(text=other.text), other._replace(text=one.text))
 
     def _add_else(self, node: ast.If) -> Iterator[Rewrite]:
         """What follows a block that always jumps away runs only if the condition is false."""
-        body = getattr(self._parents[node], "body", [])
+        body = getattr(self._code.parents[node], "body", [])
         if node.orelse or not isinstance(node.body[-1], Jump) or not isinstance(body, list) or node not in body:
             return
         rest = body[body.index(node) + 1 :]
         if rest and last_line(rest[-1]) - rest[0].lineno < 6 and self._can_move([node, *node.body, *rest]):
-            block, indent = self._block(rest), self._indent(node.body[0])
-            step = indent.removeprefix(self._indent(node))
+            block, indent = self._block(rest), self._code.indent(node.body[0])
+            step = indent.removeprefix(self._code.indent(node))
             text = f"else:\n{indent}" + re.sub(r"\n(?=.)", f"\n{step}", block.text)
             yield Rewrite("else", 1, rest[0].lineno, last_line(rest[-1]), [block._replace(text=text)])
 
@@ -244,28 +223,28 @@ class Rewrites:
             if new and not old.startswith(("_", "is_", "has_", "current_", "this_")):
                 uses = [one for one in names if one.id == old]
                 edits = [self._program.replace(one, new) for one in uses]
-                yield from (_rewrite("rename", 1 / len(uses), one, *edits) for one in uses)
+                yield from (rewrite_of("rename", 1 / len(uses), one, *edits) for one in uses)
 
 
-def _rewrite(kind: str, weight: float, node: ast.expr | ast.stmt, *edits: Edit) -> Rewrite:
+def rewrite_of(kind: str, weight: float, node: ast.expr | ast.stmt, *edits: Edit) -> Rewrite:
     return Rewrite(kind, weight, node.lineno, last_line(node), list(edits))
 
 
-def _is_plain(node: ast.expr) -> bool:
+def is_plain(node: ast.expr) -> bool:
     """Whether it only reads a value, and needs no brackets anywhere."""
     match node:
         case ast.Attribute(owner):
-            return _is_plain(owner) and node.lineno == node.end_lineno
+            return is_plain(owner) and node.lineno == node.end_lineno
         case ast.Subscript(owner, ast.Constant()):
-            return _is_plain(owner)
+            return is_plain(owner)
         case _:
             return isinstance(node, ast.Name | ast.Constant) and node.lineno == node.end_lineno
 
 
-def _needs_brackets(text: str) -> bool:
+def _standing_alone(text: str) -> str:
     """An expression may owe its line breaks to brackets that are not part of it."""
     try:
         ast.parse(text, mode="eval")
     except SyntaxError:
-        return True
-    return False
+        return f"({text})"
+    return text

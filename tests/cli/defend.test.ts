@@ -23,7 +23,7 @@ it("[DF1] prints a seed's challenges with their proofs, also for a file saved on
 
 it('refuses a project that does not pass', async () => {
   const { code, stderr } = await defend(withMistakes(BOUND))
-  expect([code, stderr]).toEqual([2, expect.stringContaining('Only a project that passes can be defended')])
+  expect([code, stderr]).toEqual([2, expect.stringContaining('A defence needs a project that passes its checks')])
 })
 
 it('[DF6] check says when a solution is too short for a defence', async () => {

@@ -1,11 +1,13 @@
 import { namesOfChecks } from '../../contract/check-names.ts'
 import type { Challenge } from '../../contract/defence.ts'
 import type { Files } from '../../contract/files.ts'
-import { Changes, type Mistake } from './changes.ts'
+import { Changes } from './changes.ts'
 import { Examiner, type Kind } from './examiner.ts'
 import { SecretDraw } from './secret-draw.ts'
 import type { Subject } from './subject.ts'
 import { Survey } from './survey.ts'
+import { needsFault } from './triggers.ts'
+import { Variety } from './variety.ts'
 
 export interface DrawOptions {
   /** The files of python/defence, with those that it imports. */
@@ -27,13 +29,12 @@ export async function* drawChallenges(
   { program, seed, count, practised = [] }: DrawOptions,
 ): AsyncGenerator<Challenge> {
   const changes = new Changes(subject.runtime, program, subject.run.files)
-  const isPractised = ({ id }: Mistake): number => Number(practised.includes(id))
   const { mistakes, marked } = await changes.listMistakes(subject.lesson, seed)
-  mistakes.sort((a, b) => isPractised(a) - isPractised(b))
   if (mistakes.length === 0) return
   const draw = new SecretDraw(seed)
   const survey = new Survey(subject, marked)
-  const examiner = new Examiner({ subject, changes, survey, draw, seed }, mistakes, count)
+  const variety = new Variety(practised)
+  const examiner = new Examiner({ subject, changes, survey, variety, draw, seed }, mistakes, count)
   const kinds = planKinds(draw, count)
   // Nobody has to wait for the checks to be recorded before they can begin.
   const first = (await survey.addButtons()) ? await examiner.findFirst(kinds[0]!) : null
@@ -46,6 +47,7 @@ export async function* drawChallenges(
   }
   for (const [i, kind] of kinds.slice(first ? 1 : 0).entries()) {
     if (i % CHECKS.forChallenges === 0) await recordMore()
+    if (i === 0 && mistakes.some(needsFault)) await survey.addTriggers()
     let challenge = await examiner.find(kind)
     if (kind === 'catch' && !challenge && (await recordMore())) challenge = await examiner.find(kind)
     const review = kind === 'catch' ? 'bug' : kind

@@ -7,6 +7,8 @@ import { writeTemplate } from './own-tests.ts'
 import type { SecretDraw } from './secret-draw.ts'
 import { runWith, type Subject } from './subject.ts'
 import type { Reproduction, Survey } from './survey.ts'
+import { needsFault } from './triggers.ts'
+import type { Variety } from './variety.ts'
 
 export type Kind = 'bug' | 'harmless' | 'catch'
 
@@ -19,12 +21,14 @@ interface Tools {
   subject: Subject
   changes: Changes
   survey: Survey
+  variety: Variety
   draw: SecretDraw
   seed: string
 }
 
 const isCrash = (symptom: Symptom): boolean => symptom.kind === 'status' && (symptom.to === 500 || symptom.to === 0)
-const placeOf = ({ file, line }: Mistake): string => `${file}:${line}`
+/** The same symptom is another question if it takes a fault to bring it about. */
+const keyOf = (symptom: Symptom, mistake: Mistake): string => `${needsFault(mistake)} ${describeSymptom(symptom)}`
 
 /** Turns mistakes into challenges, and sees to it that those differ from each other. */
 export class Examiner {
@@ -32,7 +36,7 @@ export class Examiner {
   #untried: Mistake[]
   /** These resemble earlier challenges, so they wait until there are no others. */
   readonly #spare: { mistake: Mistake; reproduction: Reproduction }[] = []
-  /** The places and the symptoms so far. */
+  /** The symptoms so far. */
   readonly #used = new Set<string>()
   #crashesLeft: number
   #triesLeft: number
@@ -46,9 +50,10 @@ export class Examiner {
 
   /** A mistake that the buttons do not show keeps its chance for later. */
   async findFirst(kind: Kind): Promise<Challenge | null> {
-    const { survey } = this.#tools
+    const { survey, variety } = this.#tools
     const likely = this.#untried.filter((one) => !one.isDeclaration && survey.reaches(one))
-    for (const mistake of likely.slice(0, TRIES.first)) {
+    for (const mistake of variety.sort(likely).slice(0, TRIES.first)) {
+      variety.noteTry(mistake)
       const reproduction = await survey.reproduce(mistake)
       const challenge = reproduction && (await this.#make(kind, mistake, reproduction))
       if (challenge) return challenge
@@ -57,7 +62,7 @@ export class Examiner {
   }
 
   async find(kind: Kind): Promise<Challenge | null> {
-    const { survey } = this.#tools
+    const { survey, variety } = this.#tools
     const fitting = new Set(
       this.#untried.filter(
         (one) =>
@@ -66,16 +71,16 @@ export class Examiner {
       ),
     )
     for (let tries = 0; this.#triesLeft > 0 && (kind !== 'catch' || tries < TRIES.catch); tries++) {
-      const left = this.#untried.filter((one) => fitting.has(one))
-      const mistake = left.find((one) => !this.#used.has(placeOf(one))) ?? left[0]
+      const [mistake] = variety.sort(this.#untried.filter((one) => fitting.has(one)))
       if (!mistake || (tries >= TRIES.each && this.#spare.length > 0)) break
       this.#untried = this.#untried.filter((one) => one !== mistake)
       this.#triesLeft--
+      variety.noteTry(mistake)
       const reproduction = await survey.reproduce(mistake, kind === 'catch')
       if (!reproduction) continue
       const { symptom } = reproduction
       // Nobody sees the symptom of a bug to catch.
-      const isRepeat = kind !== 'catch' && this.#used.has(describeSymptom(symptom))
+      const isRepeat = kind !== 'catch' && this.#used.has(keyOf(symptom, mistake))
       if (isRepeat || (isCrash(symptom) && this.#crashesLeft <= 0)) {
         this.#spare.push({ mistake, reproduction })
         continue
@@ -98,7 +103,7 @@ export class Examiner {
 
   /** [DF2] A harmless review is the twin of a proved bug, so it has the same look, options and cost. */
   async #make(kind: Kind, mistake: Mistake, reproduction: Reproduction): Promise<Challenge | null> {
-    const { subject, changes, survey, draw, seed } = this.#tools
+    const { subject, changes, survey, variety, draw, seed } = this.#tools
     const { id, file, source, definition } = mistake
     const { change, line, twin } = await changes.disguise(mistake, seed)
     const proof = twin && (await survey.prove(change, reproduction, this.#used.size === 0))
@@ -115,7 +120,8 @@ export class Examiner {
     if (kind === 'catch' && !(await failsCheck(subject, bug, reproduction.check!))) return null
 
     this.#untried = this.#untried.filter((one) => one !== mistake)
-    this.#used.add(placeOf(mistake)).add(bug.symptom)
+    this.#used.add(keyOf(proof.symptom, mistake))
+    variety.noteChallenge(mistake, proof.actions)
     if (isCrash(proof.symptom)) this.#crashesLeft--
     const { offers } = survey
     if (kind === 'catch') {

@@ -42,7 +42,7 @@ async function markProof(subject: Subject, bug: Bug, prediction: string, proof: 
   const unproved = (why: string): Mark => (isExpected ? missed(`Your prediction is right, but ${why}.`) : wrong)
   if (proof.length === 0) return unproved('you gave no proof')
   if (proof.length > DEFENCE_LIMITS.moves || proof.some((action) => action.do === 'kubectl'))
-    return unproved(`a proof has at most ${DEFENCE_LIMITS.moves} moves, and no kubectl command`)
+    return unproved(`a proof can have at most ${DEFENCE_LIMITS.moves} moves, and no kubectl command`)
   const run = async (change?: Change): Promise<Outcome> =>
     (await runTrials(subject.runtime, runWith(subject, change), [proof], { world: subject.world }))[0]!
   try {
@@ -51,7 +51,7 @@ async function markProof(subject: Subject, bug: Bug, prediction: string, proof: 
     const differs = compareOutcomes(main, branch).some((rows, i) =>
       rows.some((row) => row.differs && !onTwin[i]!.some(({ what, differs: too }) => too && what === row.what)),
     )
-    if (!differs) return unproved('your proof shows no difference that the bug causes')
+    if (!differs) return unproved('your proof does not show any effect of the bug')
     // A bug can have symptoms that the lab has not come across.
     const isShown =
       listSymptoms(proof, main, branch).includes(prediction) && !listSymptoms(proof, main, twin).includes(prediction)

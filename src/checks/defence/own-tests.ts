@@ -10,7 +10,7 @@ const FILE = 'checks/test_defence.py'
 export async function runOwnTests(subject: Subject, source: string, change?: Change): Promise<TestsAnswer> {
   const refuse = (problem: string): TestsAnswer => ({ problem, passed: [], failed: [] })
   if (source.length > DEFENCE_LIMITS.characters)
-    return refuse(`the tests have ${source.length} characters, and can have ${DEFENCE_LIMITS.characters}`)
+    return refuse(`the tests have ${source.length} characters, but the limit is ${DEFENCE_LIMITS.characters}`)
   const run = runWith(subject, change)
   const tooMany = new AbortController()
   const collected = (count: number): void => {
@@ -27,9 +27,7 @@ export async function runOwnTests(subject: Subject, source: string, change?: Cha
     })
   const count: unknown = tooMany.signal.reason ?? verdict?.results.length
   if (!verdict || Number(count) > DEFENCE_LIMITS.tests)
-    return refuse(
-      `there are ${String(count)} tests, and a defence allows ${DEFENCE_LIMITS.tests}: keep those that matter`,
-    )
+    return refuse(`there are ${String(count)} tests, but the limit is ${DEFENCE_LIMITS.tests}: remove some`)
   if (verdict.error.startsWith('no checks were found')) return refuse('there are no tests: write def test_...(lab)')
   return toTestsAnswer(verdict)
 }

@@ -4,6 +4,7 @@ import { listStatuses, routeOf } from '../../course/review/symptoms.ts'
 import type { StepOutcome } from '../../course/review/trial.ts'
 import { canonicalJson } from '../../lib/canonical-json.ts'
 import type { Mistake } from './changes.ts'
+import { isTrigger } from './triggers.ts'
 
 /** A move, with what it has brought about in the learner's own project, and the blocks of code that ran meanwhile. */
 export interface Step {
@@ -39,7 +40,7 @@ function costOf(step: Step): number {
 }
 
 /** Returns the parts of the scripts that are likeliest to show a mistake, as far as the budget goes. */
-export function aimAt({ blocks, isDeclaration }: Mistake, scripts: readonly Script[]): Script[] {
+export function aimAt({ blocks, isDeclaration, cause }: Mistake, scripts: readonly Script[]): Script[] {
   const runs = (step: Step): boolean => blocks.some((block) => step.blocks.has(block))
   const all = scripts.flatMap(({ steps }) => steps)
   const routes = new Set(isDeclaration ? all.filter(runs).map(({ action }) => routeOf(action)) : [])
@@ -52,6 +53,7 @@ export function aimAt({ blocks, isDeclaration }: Mistake, scripts: readonly Scri
     if (first < 0) return []
     // What a step has stored shows in the next few.
     const kept = steps.filter((step, i) => (i <= last ? reaches(step) || changesState(step) : i <= last + 3))
+    if (cause && !kept.some(({ action }) => cause.triggers.some((one) => isTrigger(action, one)))) return []
     const paths = new Set(
       steps
         .filter(reaches)

@@ -14,6 +14,7 @@ import { aimAt, shorten, type Script } from './probes.ts'
 import { recordChecks } from './record-checks.ts'
 import { scriptOfLog, scriptsOfButtons } from './scripts.ts'
 import { runWith, type Subject } from './subject.ts'
+import { scriptsOfTriggers } from './triggers.ts'
 
 /** An editor would have underlined such a mistake, so nobody would send it for review. */
 const NONSENSE = /^(NameError|UnboundLocalError|(Attribute|Type)Error: (?!.*NoneType))/m
@@ -75,6 +76,17 @@ export class Survey {
     const retold = recorded.map(({ check, log }) => ({ check, actions: scriptOfLog(log, this.#offers, services) }))
     const distinct = new Map(retold.map((one) => [canonicalJson(one.actions), one]))
     await this.#add([...distinct.values()].filter(({ actions }) => actions.length > 0).slice(0, 2 * names.length))
+  }
+
+  /** Latent mistakes need faults that the lesson's own scripts may lack. */
+  async addTriggers(): Promise<void> {
+    const calm = this.#scripts.find(
+      ({ steps }) =>
+        steps.some(({ outcome }) => outcome.links.length > 0) && steps.every(({ action }) => action.do !== 'inject'),
+    )
+    const steps = calm?.steps.map(({ action, outcome }) => ({ action, callees: outcome.links.map(({ to }) => to) }))
+    const scripts = scriptsOfTriggers(steps ?? [], this.#offers, this.#subject.run.lab)
+    await this.#add(scripts.map((actions) => ({ actions })))
   }
 
   /** Whether any script gets to a mistake. With `inChecks`, only those of checks count. */
@@ -173,7 +185,8 @@ export class Survey {
   }
 }
 
-const readBlocks = (events: readonly LabEvent[]): Set<string> =>
+/** Returns the blocks of code that have reported their coverage. */
+export const readBlocks = (events: readonly LabEvent[]): Set<string> =>
   new Set(
     events.flatMap((event) =>
       event.kind === 'stderr' ? [...event.text.matchAll(REACHED)].map(([, block]) => block!) : [],

@@ -76,7 +76,7 @@ describe('drawing', () => {
     const wait = `import asyncio\nasync def wait(seconds):\n    while True:\n        print(await asyncio.sleep(seconds))\n`
     const source = OWN.replace('cost(quantity)', call) + wait
     const definition = { name: 'quote', kind: 'function', lines: [20, 24] as [number, number] }
-    const mistake = { id, file: FILE, source, line: 24, blocks: [], isDeclaration: false, definition }
+    const mistake = { id, file: FILE, source, line: 24, blocks: [], isDeclaration: false, isNew: true, definition }
     expect((await survey.reproduce(mistake)) !== null).toBe(isOffered)
   })
 
@@ -192,16 +192,19 @@ def test_inside(lab):
     const { passed, failed } = await runOwnTests(subject, source)
     expect([
       passed,
-      failed.map(([, message]) => /see only what callers see|inject only faults/.exec(message)?.[0]),
-    ]).toEqual([['test_files'], ['see only what callers see', 'see only what callers see', 'inject only faults']])
+      failed.map(([, message]) => /see only what callers see|inject only network/.exec(message)?.[0]),
+    ]).toEqual([['test_files'], ['see only what callers see', 'see only what callers see', 'inject only network']])
   })
 
   it('[DF4] states its limits', async () => {
     const calls = (count: number) => `def test_${count}(lab):\n    for _ in range(${count}):\n        lab.sleep(1)\n`
     const { passed, failed } = await runOwnTests(subject, calls(DEFENCE_LIMITS.calls) + calls(DEFENCE_LIMITS.calls + 1))
-    expect([passed, failed]).toEqual([['test_16'], [['test_17', expect.stringContaining('can call the lab 16 times')]]])
+    expect([passed, failed]).toEqual([
+      ['test_16'],
+      [['test_17', expect.stringContaining('can call the lab only 16 times')]],
+    ])
     expect((await runOwnTests(subject, [1, 2, 3, 4, 5].map(calls).join(''))).problem).toMatch(
-      /^there are 5 tests, and a defence allows 4/,
+      /^there are 5 tests, but the limit is 4/,
     )
     expect((await runOwnTests(subject, 'x = 1\n')).problem).toMatch(/^there are no tests/)
     expect((await runOwnTests(subject, 'def test_a(lab)\n')).problem).toMatch(/test_defence.py:1: SyntaxError/)

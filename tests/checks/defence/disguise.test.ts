@@ -85,11 +85,43 @@ def matches(a, b):
         found *= 2
     return found
 `,
+  String.raw`from contextlib import nullcontext, suppress
+
+import httpx
+
+
+def respond(request):
+    if request.headers["Idempotency-Key"] == "0":
+        raise httpx.ReadTimeout("slow")
+    return httpx.Response(402 if request.headers["Idempotency-Key"] == "1" else 201, json=request.extensions["timeout"])
+
+
+def calls(a, b):
+    client = httpx.Client(transport=httpx.MockTransport(respond), timeout=4)
+    while True:
+        key = str(a)
+        try:
+            # The key is the same for each attempt.
+            response = client.post("http://pay/charges", json={"b": b}, headers={"Idempotency-Key": key})
+        except httpx.HTTPError:
+            a += b + 1
+            continue
+        with suppress(KeyError), nullcontext(response.json()) as body:
+            return response.status_code == 402, body, response.request.content
+
+
+def texts(a, b):
+    text = '''
+    # not a comment'''
+    return text
+`,
   'def reflects(a, b):\n\tboth = a + b\n\tif both > 3:\n\t\treturn sorted(locals())\n\treturn sorted(locals())\n',
 ]
 
 const COMPARE = String.raw`import inspect, json, re
 from disguise import disguise
+from editing import Code
+from lookalikes import lookalikes
 from program import Program
 from rewrites import Rewrites
 
@@ -111,7 +143,7 @@ def behaviour(source):
 kinds, wrong = set(), []
 for source in json.load(open("task.json"))["programs"]:
     expected, program = behaviour(source), Program(source)
-    single = list(Rewrites(program, set()).all())
+    single = [*Rewrites(Code(program)).within(program.tree), *lookalikes(Code(program), program.tree)]
     kinds |= {one.kind for one in single}
     texts = [program.edited(one.edits) for one in single]
     texts += [disguise(source, line, str(line), set())[0] for line in range(1, source.count("\n"))]
@@ -122,7 +154,38 @@ print(json.dumps({"kinds": sorted(kinds), "wrong": wrong}))
 it('[DF2] no rewrite changes what a program does, alone or after others', { timeout: 300_000 }, async () => {
   const program = { ...(await readDefender()), 'compare.py': COMPARE }
   expect(await askProgram(runtime, program, 'compare.py', { programs: PROGRAMS })).toEqual({
-    kinds: ['annotate', 'branches', 'constant', 'else', 'keywords', 'mirror', 'order', 'rename', 'variable'],
+    kinds:
+      'annotate branches comment constant default else except keywords loop mirror nesting order rename variable'.split(
+        ' ',
+      ),
     wrong: [],
   })
 })
+
+const SIGNATURES = String.raw`import inspect, json, pkgutil
+from lookalikes import DEFAULTS, SUBCLASSES
+
+# These take their settings through **kwargs.
+RECEIVERS = {"sqlalchemy.Session": "sqlmodel.Session", "sqlalchemy.create_engine": "sqlalchemy.pool.Pool"}
+wrong = []
+for name, defaults in DEFAULTS.items():
+    parameters = inspect.signature(pkgutil.resolve_name(RECEIVERS.get(name, name))).parameters
+    for keyword, text in defaults.items():
+        value = parameters[keyword.removeprefix("pool_")].default
+        if eval(text) != getattr(value, "read", value):
+            wrong.append(f"{name} {keyword}")
+for name, subclass in SUBCLASSES.items():
+    module = name.rpartition(".")[0] or "builtins"
+    if not issubclass(*(pkgutil.resolve_name(f"{module}.{one.rpartition('.')[2]}") for one in (subclass, name))):
+        wrong.append(name)
+print(json.dumps(wrong))
+`
+
+it(
+  '[DF2] a rewrite spells out only real defaults, and catches only real subclasses',
+  { timeout: 300_000 },
+  async () => {
+    const program = { ...(await readDefender()), 'signatures.py': SIGNATURES }
+    expect(await askProgram(runtime, program, 'signatures.py', {})).toEqual([])
+  },
+)
