@@ -17,7 +17,7 @@ export function describeLongestCheck(results: readonly CheckResult[]): string {
   const [longest] = rankByCost(results)
   if (longest === undefined) return ''
   const share = Math.ceil((100 * longest.instructions) / CHECK_BUDGET)
-  return `longest: ${longest.name}, ${share} % of a check's budget`
+  return `slowest check: ${longest.name}, ${share} % of its CPU budget`
 }
 
 /** [G49] A note for each check that is over its budget. */
@@ -26,8 +26,8 @@ export const describeOverBudget = (results: readonly CheckResult[]): string[] =>
     .filter(({ instructions }) => instructions > CHECK_BUDGET)
     .map(
       ({ name, instructions }) =>
-        `${name} takes ${formatMillions(instructions)} instructions, and a check's budget is ${formatMillions(CHECK_BUDGET)}. ` +
-        'Learners wait for it at every Check: send fewer requests, restart less or let less time pass.',
+        `${name} takes ${formatMillions(instructions)} instructions, but the budget per check is ${formatMillions(CHECK_BUDGET)}. ` +
+        'Learners wait for it whenever they press Check. Use fewer requests, fewer restarts or less virtual time.',
     )
 
 /** [G51] What each check's generated traffic has left out. */

@@ -27,9 +27,8 @@ export async function checkDefence(
   )
   counted.keep()
   if (counted.value >= ENOUGH) return []
-  const has =
-    counted.value === 0
-      ? 'no Python in which to make a mistake'
-      : `room for only ${plural(counted.value, 'small mistake')}`
-  return [`The solution is too short for a defence of ${CHALLENGES.short} challenges: it adds ${has}.`]
+  const has = counted.value === 0 ? 'no mistakes' : `only ${plural(counted.value, 'mistake')}`
+  return [
+    `The solution is too short for a defence of ${CHALLENGES.short} challenges. Challenges are made by inserting mistakes into the Python code that the solution adds, and ${has} can be inserted.`,
+  ]
 }

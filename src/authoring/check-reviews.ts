@@ -73,7 +73,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
     const problems = [
       ...tested.value.map((failure) => `the puzzle's service must pass tests.py, but fails ${failure}`),
       ...(solved ? [] : ["the puzzle's `solution` does not reach the goal of goal.py"]),
-      ...(untouched ? [`the puzzle's goal is reached without a move: ${untouched}`] : []),
+      ...(untouched ? [`the puzzle's goal is reached without any action: ${untouched}`] : []),
       ...(innocent ? [`the puzzle's goal is also reached without the change: ${innocent}`] : []),
     ]
     const summary = problems.length === 0 ? `Puzzle solved: ${solved}` : 'The puzzle does not work'
@@ -107,10 +107,10 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
       compareOutcomes(before.value[i]!, after.value[i]!)
         .flat()
         .filter(({ differs }) => differs)
-        .map((found) => `${source}: it has no \`bug\`, but the proof of ${name} shows a difference. ${textOf(found)}`),
+        .map((found) => `${source}: no \`bug\` is set, but the proof of ${name} shows a difference. ${textOf(found)}`),
     )
     const checked = await failuresOf(runtime, branch, lesson.checks)
-    const failures = checked.value.map((failure) => `${source}: it has no \`bug\`, but fails ${failure}`)
+    const failures = checked.value.map((failure) => `${source}: no \`bug\` is set, but the change fails ${failure}`)
     const problems = [...differences, ...failures]
     return { summary: problems.length === 0 ? 'correct' : 'not correct', problems, runs: [before, after, checked] }
   }

@@ -83,7 +83,7 @@ function candidatesOf(
   )
   if (tasks.length + wrong.length === 0)
     throw new UsageError(
-      `${lesson.id} has no task "${mutant}". It has: ${lesson.sitting.tasks.map(({ name }) => name).join(', ')}`,
+      `${lesson.id} has no task "${mutant}". Its tasks are: ${lesson.sitting.tasks.map(({ name }) => name).join(', ')}`,
     )
   // A sitting with several tasks is proved with all of them at once, so that none can hide or break another.
   const groups = lesson.sitting.count === 1 ? tasks.map((task) => [task]) : tasks.length === 0 ? [] : [tasks]
@@ -123,7 +123,7 @@ function model(plan: Plan): Candidate {
       marks.flatMap(({ id, title, points, pointsMax, message, moments }) => {
         if (points < pointsMax)
           return [[`${title}: ${message}`, ...moments.map(({ t, words }) => `${minutesText(t)} ${words}`)].join('\n')]
-        return unbroken.includes(id) ? [`${id}: its probe had not failed when the mail came`] : []
+        return unbroken.includes(id) ? [`${id}: its probe had not failed yet when the task's email arrived`] : []
       }),
   }
 }
@@ -144,7 +144,7 @@ function restarts(plan: Plan): Candidate {
         .filter(({ name }) => isRepaired(result, name))
         .map(({ name }) => `${name} counts as repaired, although the candidate has only restarted the services`),
       ...(plan.tasks.length > 1 && !keepsPromises(result)
-        ? [`a task breaks a promise, so nobody passes who leaves it out\n${lastWords(result, 'promises')}`]
+        ? [`a task breaks a promise, so anyone who skips that task cannot pass\n${lastWords(result, 'promises')}`]
         : []),
     ],
   }
@@ -163,7 +163,7 @@ function wrongly(plan: Plan, { task, name, hunks }: WrongRepair): Candidate {
     ]),
     flaws: (result) =>
       isRepaired(result, task) && keepsPromises(result)
-        ? [`tasks/${task}/wrong/${name}.diff counts as a repair: let the probe notice it`]
+        ? [`tasks/${task}/wrong/${name}.diff is accepted as a repair: make the probe reject it`]
         : [],
   }
 }
@@ -223,7 +223,7 @@ async function judge(
       ...common(),
       ok: false,
       broken: true,
-      summary: 'could not be played',
+      summary: 'could not be run',
       problems: [getErrorMessage(error)],
       points: 0,
       pointsMax: 0,

@@ -39,7 +39,7 @@ export async function checkGuards(
     return { guards: right, problems: [] }
   }
   const location = `${source}:${front.lineOf(guards.length > 0 ? 'guards' : 'points')}`
-  const wayOut = 'Correct `guards`, or let `faultline check --fix` do it.'
+  const wayOut = 'Correct `guards`, or run `faultline check --fix`.'
   const problems = [
     ...missing.map((name) => `${location}: the starter passes ${name}, which \`guards\` does not list`),
     ...wrong.map(

@@ -64,7 +64,9 @@ function findingsOn(seed: number, results: CheckResult[], variant: Variant, logO
   // If a service does not start, every check fails for the same reason, so report it once.
   if (dead && variant.kind === 'step') return [notStarted('the lab does not start after this step', dead)]
   if (dead && variant.kind === 'starter')
-    return [notStarted('the starter must run, and fail only because of what is missing; it does not start', dead)]
+    return [
+      notStarted('the starter must run and fail only for what the learner has to add, but it does not start', dead),
+    ]
   return dead && findings.length > 0 ? [notStarted('nothing can be checked', dead)] : findings
 }
 
@@ -74,7 +76,7 @@ function ownFindings(seed: number, results: CheckResult[], variant: Variant, log
     case 'starter':
       return failed.length > 0 || variant.partly
         ? []
-        : [{ what: 'the starter passes every check', seed, why: 'there is nothing left to do', more: '' }]
+        : [{ what: 'the starter passes every check', seed, why: 'the learner has nothing to do', more: '' }]
     case 'step':
       return stepFindings(seed, results, variant, logOf)
     case 'solution':
@@ -92,7 +94,7 @@ function stepFindings(seed: number, results: CheckResult[], { step }: Variant, l
     .filter((result) => passes?.includes(getCheckName(result)) ?? true)
     .map((result) => finding(`${getCheckName(result)} fails after this step`, result, logOf))
   if (!next || failed.some((result) => next.checks.includes(getCheckName(result)))) return findings
-  const why = 'name a check there that needs its work, or join the two steps'
+  const why = 'give that step a check that fails until it is done, or merge the two steps'
   return [...findings, { what: `the checks of the next step, "${next.title}", already pass`, seed, why, more: '' }]
 }
 
@@ -123,9 +125,7 @@ function missingHint(seed: number, failed: CheckResult[], { hint }: Variant): Fi
   const hints = [...new Set(failed.map((r) => r.hint).filter((text) => text !== ''))]
   if (hint === '' || hints.some((text) => text.includes(hint))) return []
   const shown =
-    hints.length === 0
-      ? 'no hint is shown'
-      : `shown ${hints.length === 1 ? 'is' : 'are'} ${hints.map((text) => `"${text}"`).join('; ')}`
+    hints.length === 0 ? 'no hint is shown' : `the learner sees ${hints.map((text) => `"${text}"`).join('; ')}`
   return [{ what: `no hint with "${hint}"`, seed, why: shown, more: '' }]
 }
 

@@ -18,12 +18,11 @@ function adviceOn({ fails, partly }: Variant, names: string[], others: string[][
   if (same(names, fails))
     return 'set `hint` to a part of the hint that is shown, or give the check a hint for this mistake (lab.hint)'
   if (!others.every((other) => same(other, names)))
-    return 'it must fail the same checks on every seed: change its files, or the checks'
-  if (names.length === 0)
-    return 'no check can tell it from the solution: change its files, or write a check that it fails'
+    return 'the mutant must fail the same checks on every seed: change its files, or the checks'
+  if (names.length === 0) return 'the mutant passes every check: change its files, or write a check that it fails'
   // If only some checks ran (-k), the full list of failing checks is not known.
   const written = partly
     ? ''
-    : `: write \`fails: [${names.join(', ')}]\` if that is the mistake that it stands for; otherwise`
-  return `\`fails\` does not name what fails${written === '' ? ': correct it, or' : written} change its files, or the checks`
+    : `: write \`fails: [${names.join(', ')}]\` if the mutant is meant to fail those; otherwise`
+  return `\`fails\` does not match the failing checks${written === '' ? ': correct it, or' : written} change its files, or the checks`
 }

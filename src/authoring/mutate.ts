@@ -58,7 +58,7 @@ export async function testMutations(
   const own = generated.filter((mutation) => isInLearnersCode(lesson, mutation))
   const unknown = only?.find((text) => !own.some(({ name }) => name.includes(text)))
   if (unknown !== undefined)
-    throw new UsageError(`No wrong solution has "${unknown}" in its name. Name a file, a function or part of a line.`)
+    throw new UsageError(`No mutant has "${unknown}" in its name. Use a file, a function or part of a line.`)
   const chosen = own.filter(({ isErrorPath }) => isErrorPath || !errorPathOnly)
   const open = chosen.filter(({ name }) =>
     only ? only.some((text) => name.includes(text)) : !harmless.some((record) => record.name === name),

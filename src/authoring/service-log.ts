@@ -27,7 +27,7 @@ export function failingServiceLog(result: CheckResult, events: readonly LabEvent
       .filter((line) => line.trim() !== '' && !ROUTINE.test(line))
     if (lines.length > 0)
       return [
-        `${process} ended its stderr with:`,
+        `${process} last wrote to stderr:`,
         ...withoutLibraryFrames(lines)
           .slice(-MAX_LINES)
           .map((line) => `  ${line}`),

@@ -50,7 +50,7 @@ export function listLessonVariants(
   const { mutant } = choice
   const known = mutants.map((m) => m.name)
   if (mutant !== undefined && !known.includes(mutant)) {
-    throw new UsageError(`${lesson.id} has no mutant "${mutant}". It has: ${known.join(', ') || 'none'}`)
+    throw new UsageError(`${lesson.id} has no mutant "${mutant}". Its mutants are: ${known.join(', ') || 'none'}`)
   }
   const solution = { 'solution/': lesson.solution }
   const all: Plan[] = [

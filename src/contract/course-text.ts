@@ -21,6 +21,8 @@ export interface Glossary {
   openings: PartOpening[]
   /** What learners can do after each lesson, by its id. */
   objectives: Record<string, string[]>
+  /** [A26] The same for the skills that certificates name, if the course lists any. */
+  skills?: Record<string, string[]>
 }
 
 /** What a part of the course is about, as safe HTML. `part` is the name of its folder. */

@@ -1,19 +1,12 @@
 import * as z from 'zod/mini'
+import { parseJson } from '../lib/parse-json.ts'
 import { ms, path, percent, whole } from './fault-parameters.ts'
 
 const isStatus = 'must be an HTTP status from 200 to 599'
 const httpStatus = z.int(isStatus).check(z.minimum(200, isStatus), z.maximum(599, isStatus))
 const isJson = 'must be JSON in a string of at most 10,000 characters'
+const parses = (text: string): boolean => parseJson(text) !== undefined
 const json = z.string(isJson).check(z.maxLength(10_000, isJson), z.refine(parses, isJson))
-
-function parses(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
-}
 
 /** What a faulty proxy in front of a service does to its requests (SPEC F7, F8, F14 to F16). `path` is a prefix. */
 export const httpFaults = [

@@ -17,7 +17,7 @@ export const networkFaults = [
   /** Each connection carries at most `rate` KB (1,000 bytes) a second. */
   z.object({
     type: z.literal('bandwidth'),
-    rate: between(0.001, 1e6, 'a number of KB a second'),
+    rate: between(0.001, 1e6, 'a number of KB per second'),
     direction: z.optional(stream),
   }),
   /** Data crosses in small pieces, `delay` microseconds apart. */
@@ -53,7 +53,7 @@ export const networkFaults = [
     type: z.literal('partition'),
     direction: z.optional(oneOf(['to', 'from', 'both'])),
     hold: z.optional(
-      z.boolean('must be true (packets are kept and delivered at the repair) or false (they are dropped)'),
+      z.boolean('must be true (packets are delivered when the link is restored) or false (they are dropped)'),
     ),
   }),
   /** The resolver fails for these names (`*` at the end and `?` are wildcards): it answers NXDOMAIN, or not at all. */

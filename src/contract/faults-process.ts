@@ -37,7 +37,7 @@ const trigger = {
 /** `nth` and `side` select an event, so they have no meaning without `at`. */
 const saysWhich = z.refine<{ at?: unknown; nth?: unknown; side?: unknown }>(
   (spec) => spec.at !== undefined || (spec.nth === undefined && spec.side === undefined),
-  { message: 'is missing: nth and side are about an event', path: ['at'] },
+  { message: 'is missing: nth and side need an event to refer to', path: ['at'] },
 )
 
 const scheduleRule = 'must be 0 for a switch at every point, or the number of a random schedule'

@@ -6,7 +6,7 @@ const MB = 1024 * 1024
 const LIMIT = `${LIMITS.folderBytes / MB} MB`
 
 /** The messages about a folder or zip that is too large for a lab. */
-export const TOO_MANY_FILES_MESSAGE = `holds more than ${formatThousands(LIMITS.folderFiles)} files, and a sandbox gets a copy of them all`
+export const TOO_MANY_FILES_MESSAGE = `contains more than ${formatThousands(LIMITS.folderFiles)} files, which is the limit for a lab`
 
 /**
  * Selects a folder's files for a lab. Too much text is an error. Other files may not be needed by the services at all,
@@ -43,7 +43,7 @@ export class FolderIntake {
         .filter(([, one]) => typeof one.file === 'object')
         .sort(([, a], [, b]) => b.size - a.size)
       if (largest === undefined)
-        throw refuse(`holds more than ${LIMIT} (at ${path}) of text alone, and a sandbox gets a copy of it all`)
+        throw refuse(`contains more than ${LIMIT} of text (reached at ${path}), which is the limit for a lab`)
       const [name, found] = largest
       this.#files.delete(name)
       this.#size -= found.size

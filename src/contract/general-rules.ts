@@ -9,6 +9,6 @@ export const GENERAL_RULES = new Map<Finding['rule'], string>([
   ['no-timeout', 'Every HTTP call has a timeout'],
   ['blocked', 'No handler blocks the event loop'],
   ['recovery', 'The system recovers once a fault is cleared'],
-  ['race', 'Requests at once end as they would one after the other'],
+  ['race', 'Concurrent requests give the same results as sequential ones'],
   ['exception', 'No exception goes unhandled while everything is healthy'],
 ])

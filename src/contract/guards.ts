@@ -11,7 +11,7 @@ import { WITHHELD_CHECKS } from './withheld.ts'
 type Scored = Pick<PlannedCheck, 'id' | 'points' | 'guard' | 'cost'>
 
 export const GUARDS_EXPLAINED =
-  'A guard checks something that already worked. It earns no points, but breaking it costs some.'
+  'A guard checks something that already worked. It earns no points, but you lose points if it fails.'
 
 /** A check's id without its file, such as test_status or test_status[404]. */
 export const shortName = (id: string): string => id.slice(id.indexOf('::') + 2)

@@ -36,6 +36,10 @@ export interface Lesson {
   isInShortCourse?: true
   /** Of the drill that ends the short course: the tasks for which that prepares. */
   shortCourseTasks?: string[]
+  /** [D31] The on-call path of its course has it. */
+  isOnCall?: true
+  /** [A26] What a certificate names for it, in the words of its course's `skills`. */
+  skills?: string[]
   /** No record, certificate or badge requires it. */
   isOptional?: true
   /** Where the lesson's labs run unless the learner chooses otherwise; by default in the page's own sandbox. */
@@ -136,6 +140,7 @@ export type LessonCard = Pick<
   | 'pathChanges'
   | 'testsOut'
   | 'isInShortCourse'
+  | 'isOnCall'
   | 'isOptional'
 > & {
   /** The lesson is a drill or an exam. */
@@ -146,6 +151,8 @@ export type LessonCard = Pick<
   isExam?: true
   /** The incident of the day is drawn from this lesson. */
   daily?: true
+  /** [IP6] It is a milestone, after the first, in whose project the lab can make incidents. */
+  hasIncidents?: true
   /** How many of its checks are guards, if any. */
   guardCount?: number
 }

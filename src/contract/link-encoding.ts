@@ -48,7 +48,7 @@ export function writeLink(link: RunLink): string {
   if (path.length <= MAX_LINK_LENGTH) return path
   throw new LinkError(
     `This ${link.project === undefined || link.moment !== undefined ? 'run' : 'project'} does not fit in a link: it would have ${path.length.toLocaleString('en')} characters, and the limit is ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
-    'Run the lab again, do only what leads to the moment, and share that. Or download the project and send it as a file.',
+    'Run the lab again with only the steps that matter, and share that run. Or download the project and send it as a file.',
   )
 }
 
@@ -63,7 +63,7 @@ export function readLink(text: string): RunLink {
     throw new LinkError(
       `This link uses version ${Number(version)}, but this page reads version ${VERSION}.`,
       Number(version) > VERSION
-        ? 'Reload the page to get its newest version. If that does not help, open the link where the course is newer.'
+        ? 'Reload the page to update it. If that does not help, open the link on a site with a newer course.'
         : 'Ask for a new link, made with this version of the course.',
     )
   }
@@ -89,7 +89,7 @@ export function computeFilesDigest(files: Readonly<Files>): string {
 const damaged = (why: string): LinkError =>
   new LinkError(
     `This link cannot be read: ${why}.`,
-    'It was probably cut short. Copy the whole link, or ask for it again.',
+    'The link was probably truncated. Copy the whole link, or ask for it again.',
   )
 
 const tooLarge = (why: string): LinkError =>

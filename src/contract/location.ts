@@ -99,5 +99,5 @@ export function describePlaces(places: readonly Place[], checks: number): string
   const other = places.filter(({ isAlternative }) => isAlternative).map((place) => `, or with ${changeText(place)}`)
   const shown = `With ${needed}${other.join('')}, ${checks === 1 ? 'this check passes' : 'these checks pass'}.`
   const names = [...new Set(places.flatMap(({ bypassed }) => bypassed.map(({ name }) => `\`${name}\``)))]
-  return names.length === 0 ? shown : `${shown} The change works around your ${listed(names)}, so look there too.`
+  return names.length === 0 ? shown : `${shown} That change bypasses your ${listed(names)}, so look there too.`
 }

@@ -301,6 +301,8 @@ export interface StepResult {
   chargedTicks?: number
   /** Whether the step has written or removed a file; only with `sharesFiles`. */
   wrote?: true
+  /** [G150] The Python files that the step has opened, moved or looked at, if its factory was asked to tell. */
+  read?: string[]
   /**
    * True if nothing that the process did so far depends on its random stream: with any other seed it would have done
    * the same.
@@ -331,8 +333,7 @@ export interface Process {
   step(now: Ns, inputs: ProcessInput[], clock?: Clock): StepResult | Promise<StepResult>
   /**
    * Returns the complete state, or null if there is none at the moment (a parked stack; C1). It is opaque to the
-   * kernel. `earlier` (a checkpoint of the same service, or null) says that several checkpoints will be kept; equal
-   * parts are then shared with it.
+   * kernel. Equal parts are shared with `earlier`, a checkpoint of the same service.
    */
   checkpoint(earlier?: unknown): unknown
   /**
@@ -342,8 +343,8 @@ export interface Process {
   /** Restores a checkpoint of this same process. */
   restore(checkpoint: unknown): void
   /**
-   * Whether this process can still restore a checkpoint. Memory that has grown since would meet its limit later than
-   * before; another process can restore it then. If this function is missing, it always can.
+   * Whether this process should still restore a checkpoint. One whose memory has grown far since would keep all of it;
+   * another process can restore the checkpoint then. If this function is missing, it always should.
    */
   takesBack?(checkpoint: unknown): boolean
   /**
@@ -372,7 +373,7 @@ export interface Process {
 
 /** A checkpoint whose size can be measured together with others: parts that they share are the same object in each. */
 export interface MeasurableCheckpoint {
-  parts(): Iterable<Uint8Array>
+  parts(): Iterable<ArrayBufferView>
 }
 
 export interface ProcessFactory {

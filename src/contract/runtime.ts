@@ -204,6 +204,8 @@ const clockStateSchema = z.object({
   did: z.optional(z.string()),
   /** The event at which the run paused itself. Absent once time runs again. */
   stoppedAt: z.optional(z.int()),
+  /** The lab stands still, because checks are using its interpreters (SPEC K45). */
+  isLent: z.optional(z.boolean()),
 })
 export type ClockState = z.infer<typeof clockStateSchema>
 
@@ -274,6 +276,8 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
     /** The parts of a checkpoint to continue from, with their numbers. */
     from: z.optional(z.array(z.tuple([z.int(), z.custom<Blob>((value) => value instanceof Blob)]))),
   }),
+  /** The engine's share of the memory (SPEC K44). */
+  z.object({ type: z.literal('budget'), runId: z.string(), bytes: z.number() }),
   z.object({ type: z.literal('save'), runId: z.string(), afresh: z.boolean() }),
   /** The answer to each `saved-part`. */
   z.object({ type: z.literal('kept'), runId: z.string() }),
@@ -388,7 +392,7 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
     planned: z.optional(z.array(plannedCheckSchema)),
     all: z.optional(z.array(plannedCheckSchema)),
   }),
-  z.object({ type: z.literal('next'), runId: z.string() }),
+  z.object({ type: z.literal('next'), runId: z.string(), neededBytes: z.optional(z.number()) }),
   z.object({ type: z.literal('result'), runId: z.string(), result: checkResultSchema }),
   z.object({
     type: z.literal('log'),

@@ -2,25 +2,25 @@
 export const DOUBTS = {
   'not-run': {
     why: 'the work could not be graded',
-    advice: 'Regrade the lesson, ask for the work again, or give points by hand.',
+    advice: 'Regrade the lesson, ask for the work again, or override the grade.',
   },
   checks: {
     why: 'the lesson’s checks have to be corrected',
     advice: 'The model solution fails a withheld check or seed. Correct that, and then regrade the lesson.',
   },
   edits: {
-    why: 'the work loses points, and changes files that do not count',
+    why: 'the work lost points, and it changes files that are not graded',
     advice:
-      'If the lesson now counts those files, regrade it. Otherwise ask for the work again, or give points by hand.',
+      'If the lesson now grades those files, regrade it. Otherwise ask for the work again, or override the grade.',
   },
   copied: {
     why: 'somebody else has handed in the same sitting',
-    advice: 'Find out who sat it, and give each of them points by hand.',
+    advice: 'Find out who sat it, and override each person’s grade.',
   },
   name: {
-    why: 'an instructor has to confirm whom an exception is meant for',
+    why: 'an instructor must confirm which learner a grading exception applies to',
     advice:
-      'A line of grading.yaml may be meant for them. Confirm their name under People, or identify the line’s learner by student number.',
+      'A line of grading.yaml may refer to this learner. Confirm their name under People, or identify the line’s learner by student number.',
   },
 } as const
 

@@ -278,7 +278,7 @@ export interface Policy {
 /** Says why the rules of the lesson with this title make no sense; '' if they do. */
 export function validatePolicy({ opens, due, late, penaltyPerDay }: Policy, title: string): string {
   if (penaltyPerDay > 0 && late === 1)
-    return `“${title}”: late work cannot lose anything while it is worth at least 100%. Lower that figure.`
+    return `“${title}”: the daily penalty has no effect while late work is worth at least 100%. Lower that minimum.`
   if (opens !== null && due !== null && due < opens)
     return `“${title}” would be due before it opens. Change one of the two dates.`
   return ''

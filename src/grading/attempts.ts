@@ -103,7 +103,7 @@ export async function prepareAttempts(
     notes.push(...timed.notes)
     if (partial.length > 0)
       notes.push(
-        `${lesson}: only some of the files that it asks for were submitted by ${formatTruncatedList([...new Set(partial)], 10)}. Their pages say which are missing.`,
+        `${lesson}: only some of the required files were submitted by ${formatTruncatedList([...new Set(partial)], 10)}. Their reports show which are missing.`,
       )
   }
   return { attempts, notes }
@@ -157,7 +157,7 @@ function prepare(
       ? [`Not submitted: ${formatTruncatedList(missing)}.${given.length > 0 ? " The starter's version was used." : ''}`]
       : []),
     ...(putBack.length > 0
-      ? [`The lesson does not ask for changes to ${formatTruncatedList(putBack)}, so its own version was used.`]
+      ? [`The lesson does not ask for changes to ${formatTruncatedList(putBack)}, so the lesson's version was used.`]
       : []),
     ...explainReservedFiles(lesson, files),
   ]

@@ -41,10 +41,10 @@ export function listSchemeNotes(withheld: Withheld, offered: readonly string[], 
   const isUsed = hasScheme(withheld, graded)
   return [
     isUsed &&
-      'The scheme applies to the totals in the report. A gradebook gets each lesson’s points, without a weight.',
+      'The grading scheme applies only to the totals in the report. A gradebook gets each lesson’s unweighted points.',
     isUsed &&
       left.length > 0 &&
-      `Totals leave out ${formatTruncatedList(left)}, whatever the deadline, because nobody has submitted work for that.`,
+      `Totals leave out ${formatTruncatedList(left)}, regardless of the deadline, because there are no submissions.`,
     offered.some((id) => withheld.policy(id).scheme.release !== undefined) &&
       '`release` in grading.yaml applies only in a school. Here, learners get their results when you hand out the feedback.',
   ].filter((note) => note !== false)

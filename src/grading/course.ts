@@ -78,15 +78,16 @@ export async function loadGradedLessons(
   course: string,
   only: string | undefined,
   usage = USAGE,
+  loadAll = loadLessons,
 ): Promise<GradedLessons> {
-  const loaded = only === undefined ? await loadLessons(openCourse(course).folder) : [await loadNamed(only, course)]
+  const loaded = only === undefined ? await loadAll(openCourse(course).folder) : [await loadNamed(only, course)]
   refuseUnusable(loaded, course, usage)
   return { ...describeCourse(loaded), ...(await prepareLessons(loaded)) }
 }
 
 function refuseUnusable(loaded: LessonOnDisk[], course: string, usage: string): void {
   if (loaded.length === 0)
-    throw new UsageError(`${course} holds no lessons. Give the folder that has lessons/ in it: ${usage}.`)
+    throw new UsageError(`${course} contains no lessons. Pass the folder that contains lessons/: ${usage}.`)
   refuseBroken(loaded)
 }
 
@@ -144,7 +145,7 @@ async function prepareLessons(loaded: LessonOnDisk[]): Promise<Omit<GradedLesson
 
 export function warnOfCourseProblems({ harmless }: GradedLessons): void {
   for (const problem of harmless)
-    warnOnce(escapeControlChars(`warning (grading goes on): ${formatFolderProblem(problem)}`))
+    warnOnce(escapeControlChars(`warning (grading continues): ${formatFolderProblem(problem)}`))
 }
 
 /** A lesson's world.ts, and the files that it may import. */

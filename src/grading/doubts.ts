@@ -45,7 +45,7 @@ function doubtWithheld({ lesson }: Solution, grade: Grade): Doubt | undefined {
   const { failures } = gradeToProof(grade)
   if (failures.length === 0) return undefined
   return {
-    problem: 'the instructor has yet to correct its checks',
+    problem: "the instructor has yet to correct the lesson's checks",
     advice: `${lesson}: ${failures.join('\n')}\nCorrect the withheld checks or seeds, and grade again.`,
   }
 }
@@ -70,7 +70,7 @@ function doubtFiles({ lesson, resembles, discarded }: Attempt, grade: Grade, byH
   if (!mayHaveLostEdits(grade, discarded)) return undefined
   return {
     problem: `the lesson does not count changes to ${formatTruncatedList(discarded)}, and without them the work earns ${points} of ${pointsMax} points`,
-    advice: `${lesson}: some work changes files that the lesson does not count. Unlock those files in the lesson, ask for the work again, or give its points ${byHand}.`,
+    advice: `${lesson}: some work changes files that the lesson does not count. Unlock those files in the lesson, ask for a resubmission, or set the points ${byHand}.`,
   }
 }
 

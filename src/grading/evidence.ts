@@ -96,7 +96,7 @@ export async function replayEvidence(text: string, course: string): Promise<Repl
       .map(({ old, now }) => `${old.id} (${old.outcome} then, ${now?.outcome ?? 'not run'} now)`),
   )
   if (changes.size > 0) return failed(`the outcome differs for ${[...changes].join(', ')}`)
-  const [what, logs] = again.sitting ? ['the sitting was played', 'log'] : ['the checks were run', 'logs']
+  const [what, logs] = again.sitting ? ['the sitting was run', 'log'] : ['the checks were run', 'logs']
   const sameLogs = pairs.every(({ old, now }) => now?.hash === old.hash)
   const rest = sameLogs
     ? ` and the same ${logs}.`
@@ -109,7 +109,7 @@ async function gradeAgain({ lesson, edition, files, checks }: Evidence, course: 
   const grader = new Grader()
   try {
     const graded = (await (await loadGradedLessons(course, undefined)).with(NOTHING_WITHHELD)).get(lesson)
-    if (!graded) return `the course in ${course} has no such lesson. Give the right one with --course`
+    if (!graded) return `the course in ${course} has no such lesson. Pass the right course with --course`
     // The issuer has signed the hash of this evidence, and with it any extra time.
     const variant = applyAllowedExtraTime(selectLessonVariant(graded, files), files, Infinity)
     const limits = { seconds: 300, ended: new AbortController().signal }
@@ -132,7 +132,7 @@ async function gradeAgain({ lesson, edition, files, checks }: Evidence, course: 
   } catch (error) {
     if (error instanceof UsageError) return error.message
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return `there is no course in ${course}. Give it with --course`
+      return `there is no course in ${course}. Pass its folder with --course`
     }
     throw error
   } finally {

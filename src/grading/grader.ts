@@ -221,8 +221,8 @@ export class Grader {
     const cancel = watchTimeLimit(seconds, this.#readProcessorSeconds, (how) =>
       late.resolve(
         how === 'used-up'
-          ? none(`the checks were stopped after ${seconds} s of processor time`, { stoppedAfter: seconds })
-          : none('the machine was too busy to finish the checks. Grade it again', TRANSIENT),
+          ? none(`the checks were stopped after ${seconds} s of CPU time`, { stoppedAfter: seconds })
+          : none('the machine was too busy to finish the checks. Grade the submission again', TRANSIENT),
       ),
     )
     ended.addEventListener('abort', stop)
@@ -311,7 +311,7 @@ function gradeOf(lesson: Lesson, { points, pointsMax, error, results }: Verdict)
 
 /** [GR23] Learners read this, so it says nothing about a hidden check. */
 const explainUndecided = ({ hidden, title, message }: GradedCheck): string =>
-  `${hidden ? 'a hidden check is undecided.' : `the check “${title}” is undecided. ${message}`} An instructor has to give the points, or correct the check`
+  `${hidden ? 'a hidden check is undecided.' : `the check “${title}” is undecided. ${message}`} An instructor has to set the points, or correct the check`
 
 function gradedCheck(
   { id, title, seed, outcome, points, guard, cost, hidden, message, hint, hash, cause }: CheckResult,

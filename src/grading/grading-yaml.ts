@@ -33,7 +33,7 @@ const overrideSchema = z.strictObject({
     .min(0)
     .optional()
     .describe('The points that count instead of the calculated ones, without any penalty'),
-  late: z.boolean().optional().describe('Whether the work counts as late, whatever its time'),
+  late: z.boolean().optional().describe('Whether the work counts as late, regardless of when it was submitted'),
   excused: z.boolean().optional().describe('The learner gets no grade, and the lesson does not count in their total'),
   comment: z.string().optional().describe('Shown to the learner, in the report and in the feedback'),
 })
@@ -43,18 +43,18 @@ export type Override = z.infer<typeof overrideSchema>
 const lessonPolicy = z.strictObject({
   due: deadline
     .optional()
-    .describe('The deadline, which includes its minute: 2026-12-24 23:59+01:00. With `timezone`, leave out the offset'),
+    .describe('The deadline, inclusive of its minute: 2026-12-24 23:59+01:00. With `timezone`, leave out the offset'),
   late: percentage
     .optional()
     .describe(
-      'What late work is worth, such as 50%; all of its points by default. With `penalty_per_day`, the least that it is worth',
+      'The share of its points that late work keeps, such as 50% (default: 100%). With `penalty_per_day`, the minimum share',
     ),
-  penalty_per_day: percentage.optional().describe('What late work loses for each started day, such as 10%'),
+  penalty_per_day: percentage.optional().describe('What late work loses per day or part of a day, such as 10%'),
   attempts: z
     .int()
     .min(1)
     .optional()
-    .describe('How many attempts count, the earliest first. By default, one of an official exam, and otherwise all'),
+    .describe('How many attempts count, the earliest first. By default, one for an official exam, otherwise all'),
   editions: z
     .array(z.string({ error: 'put the id of the edition in quotation marks' }))
     .optional()
@@ -64,38 +64,38 @@ const lessonPolicy = z.strictObject({
     .positive()
     .max(MAX_WEIGHT)
     .optional()
-    .describe('How many times its points count in the total; once by default'),
+    .describe("The multiplier for the lesson's points in the total; 1 by default"),
   counts: z
     .enum(COUNTS)
     .optional()
-    .describe('`always`: never dropped. `bonus`: adds points, but no maximum. `practice`: not in the total'),
+    .describe('`always`: never dropped. `bonus`: extra credit. `practice`: not counted in the total'),
   release: z
     .enum(RELEASES)
     .optional()
     .describe(
-      'When a school shows learners their results. By default, it holds back those of official exams and withheld checks',
+      'When a school shows learners their results. By default, results of official exams and withheld checks are held back',
     ),
   group_work: z.boolean().optional().describe('One member hands in for the whole group'),
   extensions: z
     .record(z.string(), deadline)
     .default({})
-    .describe('Deadlines for single learners, by name, login or address'),
+    .describe('Deadlines for individual learners, by name, login or email'),
   overrides: z
     .record(z.string(), overrideSchema)
     .default({})
-    .describe('Decisions about single learners, by name, login or address: `points`, `late`, `excused`, `comment`'),
+    .describe('Decisions about individual learners, by name, login or email: `points`, `late`, `excused`, `comment`'),
   seeds: z
     .record(z.string(), z.int())
     .optional()
     .describe(
-      'For a drill or an exam: the seed that each learner was given, by name, login or address. No other sitting counts',
+      'For a drill or an exam: the seed that each learner was given, by name, login or email. No other sitting counts',
     ),
   column: z.string().optional().describe("The assignment's name in the gradebook, if it is not the lesson's title"),
   out_of: z
     .number()
     .positive()
     .optional()
-    .describe("The assignment's maximum in the gradebook, where the exported file does not say it"),
+    .describe("The assignment's maximum in the gradebook, if the exported file does not include it"),
 })
 
 export const gradingSchema = z.strictObject({
@@ -103,7 +103,7 @@ export const gradingSchema = z.strictObject({
     .string()
     .refine(isTimeZone, 'this is not the name of a time zone, such as Europe/Berlin or America/New_York')
     .optional()
-    .describe('Where the class is, such as Europe/Berlin. Deadlines and late days then follow changes of the clocks'),
+    .describe("The class's time zone, such as Europe/Berlin. Deadlines and late days follow daylight saving time"),
   seeds: z
     .array(z.int())
     .default([])
@@ -120,7 +120,7 @@ export const gradingSchema = z.strictObject({
       z.array(z.union([z.string(), z.int()], { error: 'write a name, a login, an address or a number' })),
     )
     .default({})
-    .describe('For `faultline grade`: the members of each group, by name, login or address'),
+    .describe('For `faultline grade`: the members of each group, by name, login or email'),
   lessons: z
     .record(z.string(), lessonPolicy)
     .default({})
@@ -216,7 +216,7 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
   const deadlineOf = ({ clock, offset }: WrittenTime, ...keys: string[]): Deadline => {
     if (offset !== undefined) return { at: clock - offset, offset }
     if (timeZone === undefined) {
-      const help = 'Add the offset, or name the zone once at the top of the file: timezone: Europe/Berlin'
+      const help = 'Add the offset, or set the time zone once at the top of the file: timezone: Europe/Berlin'
       const [line, key] = [lineOf('lessons', ...keys), ['lessons', ...keys].join('.')]
       problems.push({ file: yaml, line, key, message: NOT_A_DEADLINE, help })
     }
@@ -291,7 +291,7 @@ function withheldChecks(
       refuse(file, 'this file would not be used', 'Move it to LESSON/checks/test_NAME.py, or out of this folder.')
     else if (lesson === undefined) unknown(name, file, 1)
     else if (/^(async +)?def +test_/m.test(text) && !/^test_|_test\.py$|\//.test(rest))
-      refuse(file, 'pytest would not collect these checks', 'Begin the name of the file with test_.')
+      refuse(file, 'pytest would not collect these checks', 'Start the file name with test_.')
     else checks.set(lesson, { ...checks.get(lesson), [toWithheldPath(`checks/${rest}`)]: text })
   }
   return checks

@@ -25,7 +25,7 @@ export class Groups {
       const { scheme, placeOf } = withheld.policy(id)
       if (!scheme.isGroupWork) continue
       const place = placeOf('group_work')
-      if (sitting) this.problems.push(`${place}: everybody sits a drill or an exam alone, so this line has no effect.`)
+      if (sitting) this.problems.push(`${place}: drills and exams are individual work, so this line has no effect.`)
       else if (groupMembers.length > 0) this.#lessons.add(id)
       else this.problems.push(`${place}: the file has no \`groups\`, so each upload counts for one learner only.`)
     }
@@ -38,7 +38,7 @@ export class Groups {
     const [learner, ...others] = learners.named(name)
     if (!learner)
       return void this.problems.push(
-        `${place}: nobody in the class is called ${name}, so they get no grade from ${groupName}. Use a name from the report, or give the class with --roster.`,
+        `${place}: nobody in the class is called ${name}, so they get no grade from ${groupName}. Use a name from the report, or pass the class list with --roster.`,
       )
     if (others.length > 0)
       throw new UsageError(

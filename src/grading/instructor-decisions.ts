@@ -81,5 +81,5 @@ export class Decisions {
 function describeUnknown(name: string, { all }: Learners): string {
   const names = all.map((one) => one.name)
   const near = findClosestName(name, names)
-  return `nobody in the class is called ${name}. ${near ? `Did you mean ${near}? ` : ''}Use a name from the report, or give the class with --roster.`
+  return `nobody in the class is called ${name}. ${near ? `Did you mean ${near}? ` : ''}Use a name from the report, or pass the class list with --roster.`
 }

@@ -80,7 +80,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
         ? ''
         : ` It has only ${formatTruncatedList(unused.map((one) => `${one.place} (${one.why})`))}.`
     throw new UsageError(
-      `${place} holds no submissions.${seen} Give the platform's download, or a folder with a folder or a file for each learner.`,
+      `${place} contains no submissions.${seen} Pass the platform's download, or a folder with a folder or a file for each learner.`,
     )
   }
 
@@ -162,7 +162,7 @@ export function listUnmatchedLearners(
 }
 
 export const describeUnmatchedNames = (table: string, names: readonly string[]): string =>
-  `Not found for certain in the ${table}: ${names.join(', ')}. Name their files after an address, a login or a full name that it has, or give a --roster with a column that has these names.`
+  `No reliable match in the ${table}: ${names.join(', ')}. Name their files after an email address, login or full name listed there, or pass a --roster with a column of these names.`
 
 /** Moodle's worksheet is a roster and a table of times, whichever option gives it. */
 export async function readTables({
@@ -170,8 +170,7 @@ export async function readTables({
   roster = [],
   times = [],
 }: ClassInputs): Promise<{ gradebook?: Table; rosters: Table[]; timetables: Table[] }> {
-  const gradebook =
-    file === undefined ? undefined : await readTable(file, 'a gradebook that Moodle or Canvas has exported')
+  const gradebook = file === undefined ? undefined : await readTable(file, 'a gradebook exported from Moodle or Canvas')
   const rosters = [
     ...(gradebook ? [gradebook] : []),
     ...(await Promise.all(roster.map((one) => readTable(one, 'a roster')))),

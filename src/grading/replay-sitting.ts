@@ -57,8 +57,8 @@ export function explainWrongSeed(
   const seed = findSittingRecord(files)?.seed
   if (seeds === undefined || seed === undefined) return ''
   if (!Object.hasOwn(seeds, learner))
-    return `grading.yaml has no seed for ${learner}. Add the name under \`seeds\`, as the folder is called.`
-  return seeds[learner] === seed ? '' : `the sitting has the seed ${seed}, and ${learner} was given ${seeds[learner]}.`
+    return `grading.yaml has no seed for ${learner}. Add the name under \`seeds\`, spelt like the learner's folder.`
+  return seeds[learner] === seed ? '' : `the sitting used seed ${seed}, but ${learner} was given ${seeds[learner]}.`
 }
 
 function recordIn(files: Files): SittingRecord {
@@ -131,7 +131,7 @@ function explainMissingEdition({ versions }: SittingRecord, editions: readonly N
     return 'the sitting does not match the tasks that its seed draws. The file may have been edited.'
   const needed = versions
     ? `It needs version ${versions.course} of the course (edition ${versions.edition}, Faultline ${versions.faultline}).`
-    : 'It names no version, so it needs the course as it was on the day of the sitting.'
+    : 'It records no version, so it needs the course as it was on the day of the sitting.'
   return `the sitting was drawn from another edition of the lesson, which its archive does not have. ${needed} Grade it with a copy of that version.`
 }
 
@@ -143,18 +143,18 @@ function editionNotes({ versions }: SittingRecord, found: { lesson: Named; plan:
     ? `It was graded under the earlier edition ${edition} of the lesson: ${terms}.`
     : `It was graded under the current edition, which draws the same tasks and files: ${terms}.`
   if (versions === undefined || versions.edition === edition) return isEarlier ? [counted] : []
-  const named = `The sitting names edition ${versions.edition}, from version ${versions.course} of the course`
+  const named = `The sitting is from edition ${versions.edition}, version ${versions.course} of the course`
   return [`${named}, which the lesson's archive does not have. ${counted}`]
 }
 
 /** [Z9] Why the log of the replay is not the one that the candidate's page had. */
 export function logNote({ hash, versions }: Pick<SittingRecord, 'hash' | 'versions'>, faultline: string): string {
   if (hash === '')
-    return 'The file was saved before the page had a result, so it has no log to compare. This result counts.'
+    return 'The file was saved before the page had a result, so it has no log to compare. The replayed result counts.'
   const why =
     versions?.faultline === faultline
       ? `although both ran on Faultline ${faultline}. The file may have been edited`
       : `which ran on ${versions ? `Faultline ${versions.faultline}` : 'a version of Faultline that it did not record'}; ` +
         `this is Faultline ${faultline}`
-  return `The log differs from that of the candidate's page, ${why}. This result counts.`
+  return `The replay's log differs from the log of the candidate's browser, ${why}. The replayed result counts.`
 }

@@ -7,7 +7,7 @@ export type ReadSitting = { record: SittingRecord; text: string } | { problem: s
 
 /** How every file that the page saves begins. */
 const OPENING = '{"format":"faultline-sitting"'
-const NO_SITTING = 'it is not a sitting that the page has saved'
+const NO_SITTING = 'it is not a saved sitting'
 
 /** [Z11] Reads the file of a sitting, in UTF-8 or UTF-16, with or without a byte order mark. */
 export function readSitting(bytes: Uint8Array): ReadSitting {

@@ -38,7 +38,7 @@ export async function withUnseenFailures(
     if (!onlyUnseen.includes(result)) return result
     const isFair = !solution.results.some((one) => one.id === result.id && one.seed === unseenSeed && isFailure(one))
     return isFair
-      ? { ...result, message: `With other data than in the lesson (seed ${unseenSeed}): ${result.message}` }
+      ? { ...result, message: `With different data from the lesson's (seed ${unseenSeed}): ${result.message}` }
       : { ...result, outcome: 'skipped', message: `The lesson's own solution fails this check on seed ${unseenSeed}.` }
   })
   return computeVerdict(results, '')

@@ -136,7 +136,7 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
   if (!tree) return null
   const top: Field = { key: '', line: tree.line, from: tree.from, value: tree, problems }
   if (tree.kind !== 'map') {
-    return reportField(top, 'a Compose file is a map with the key `services`', `For example: services: ${EXAMPLE}`)
+    return reportField(top, 'a Compose file must be a map with the key `services`', `For example: services: ${EXAMPLE}`)
   }
   const fields = knownFields(tree, '', '', problems)
   const nameField = fields.get('name')

@@ -110,7 +110,7 @@ export function builtInParts(names: readonly string[]): CataloguePart[] {
     )
     if (part)
       throw new UsageError(
-        `${name} is a lesson. Name its part, ${BUILT_IN_PREFIX}${shortName(part.id)}; a course chooses single lessons in its course.yaml.`,
+        `${name} is a lesson. Pass its part, ${BUILT_IN_PREFIX}${shortName(part.id)}; a course chooses individual lessons in its course.yaml.`,
       )
     const near = suggestLessonName(name, library)
     const help = near
@@ -136,7 +136,7 @@ export function loadNamed(given: string, courseDir = '.'): Promise<LessonOnDisk>
   if (place !== null) return loadLesson(place.folder, place.chosenBy)
   const why = fs.existsSync(given) ? ': there is no lesson.md in it' : ''
   throw new UsageError(
-    `${given} is not a lesson${why}. ${didYouMean(given, courseDir)}Give a folder ` +
+    `${given} is not a lesson${why}. ${didYouMean(given, courseDir)}Pass a folder ` +
       'lessons/NN-part/NN-lesson/, or a name that `npx faultline lessons` lists.',
   )
 }

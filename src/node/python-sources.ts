@@ -54,6 +54,12 @@ export const readDefender = async (): Promise<Record<string, string>> => ({
   ...(await readProgram('defence')),
 })
 
+/** Reads the programs that make and play incidents, by the names of their files. */
+export const readIncidentProgram = async (): Promise<Record<string, string>> => ({
+  ...(await readDefender()),
+  ...(await readProgram('incident')),
+})
+
 /** Reads the files that each exported project gets from this repository. */
 export async function readKit(): Promise<Kit> {
   const shared = SHARED.map(async (name) => [name, await readText(`faultline/lab/${name}`)])

@@ -112,22 +112,22 @@ async function checkFolder(dir: string): Promise<void> {
   const root = await stat(dir).catch(() => null)
   if (!root)
     throw new UsageError(
-      `${dir}: there is no such folder. Give the folder of a project, such as one with a compose.yaml.`,
+      `${dir}: there is no such folder. Pass the folder of a project, such as one with a compose.yaml.`,
     )
-  if (!root.isDirectory()) throw new UsageError(`${dir} is a file. Give the folder that it is in: ${path.dirname(dir)}`)
+  if (!root.isDirectory()) throw new UsageError(`${dir} is a file. Pass its folder: ${path.dirname(dir)}`)
 }
 
 const COMPOSE = 'compose.yaml'
 
 function nothingToRun(dir: string, files: Files): UsageError {
   const names = Object.keys(files)
-  const wrong = `${path.join(dir, COMPOSE)}: there is no such file. It has to say which services run.`
+  const wrong = `${path.join(dir, COMPOSE)}: there is no such file. A project needs this file to define its services.`
   const below = names
     .filter((name) => COMPOSE_FILES.includes(path.posix.basename(name)))
     .map((name) => path.join(dir, path.posix.dirname(name)))
   if (below.length > 0)
     return new UsageError(
-      `${wrong} Give the folder that holds one: ${below.slice(0, 5).join(', ')}. If it needs files outside that folder, name it in a file .env here instead: COMPOSE_FILE=FOLDER/${COMPOSE}`,
+      `${wrong} Pass a folder that has one: ${below.slice(0, 5).join(', ')}. If the project needs files outside that folder, add this line to a .env file here instead: COMPOSE_FILE=FOLDER/${COMPOSE}`,
     )
   const template = diagnoseMissingFunction(files)
   return template
@@ -188,8 +188,7 @@ export interface ReadProjectOptions {
   cluster?: boolean | undefined
 }
 
-export const LESSON_DECIDES =
-  '--cluster: a lesson decides by itself whether its lab is a cluster. Leave the option out.'
+export const LESSON_DECIDES = '--cluster: the lesson itself defines whether its lab is a cluster. Leave the option out.'
 
 /** Applies `--cluster` to a project's files. Without it, says so if there are manifests that do not run. */
 export function withCluster(dir: string, files: Files, isChosen = false): Files {

@@ -4,11 +4,11 @@ import { isFile } from '../course/lesson/lesson-folders.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { didYouMean, findLesson, findPart, openCourse, toLessonLocation, type LessonLocation } from './find-lessons.ts'
 
-const FORM = 'Give a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.'
+const FORM = 'Pass a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.'
 
 /** Finds the lessons that an argument of `check` stands for: a lesson, a part or a whole course. */
 export function resolveLessons(given: string): LessonLocation[] {
-  if (isFile(given)) throw new UsageError(`${given} is a file. Give the lesson's folder: ${path.dirname(given)}`)
+  if (isFile(given)) throw new UsageError(`${given} is a file. Pass the lesson's folder: ${path.dirname(given)}`)
   const lesson = findLesson(given)
   if (lesson !== null) return [lesson]
   if (!fs.existsSync(given)) {

@@ -1,4 +1,5 @@
 import type { Logger } from 'pino'
+import type { loadLessons } from '../course/lesson/load.ts'
 import { loadGradedLessons, warnOfCourseProblems } from '../grading/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../grading/grading-yaml.ts'
 import { isOfEarlierVersion, migrate } from './database/migrate.ts'
@@ -25,8 +26,12 @@ export interface School {
   close(): Promise<void>
 }
 
-export async function readSchoolCourse(folder: string, withheldFolder?: string): Promise<SchoolCourse> {
-  const course = await loadGradedLessons(folder, undefined, 'faultline serve COURSE')
+export async function readSchoolCourse(
+  folder: string,
+  withheldFolder?: string,
+  load?: typeof loadLessons,
+): Promise<SchoolCourse> {
+  const course = await loadGradedLessons(folder, undefined, 'faultline serve COURSE', load)
   warnOfCourseProblems(course)
   const withheld = withheldFolder === undefined ? NOTHING_WITHHELD : await readWithheld(withheldFolder, course.ids)
   const [member] = withheld.groupMembers

@@ -69,7 +69,7 @@ export async function listen(school: School, options: ServerOptions): Promise<Sc
 const bind = (server: Server, host: string, port: number, option: string): Promise<number> =>
   new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
-      const why = error.code === 'EADDRINUSE' ? 'another program uses it' : error.message
+      const why = error.code === 'EADDRINUSE' ? 'another program is using it' : error.message
       reject(new UsageError(`cannot listen on port ${port} of ${host}: ${why}. Choose another with ${option}.`))
     })
     server.listen(port, host, () => resolve((server.address() as AddressInfo).port))

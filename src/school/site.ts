@@ -1,14 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { UsageError } from '../contract/usage-error.ts'
-import { digest } from '../grading/grader.ts'
+import { lessonsFolder } from '../course/lesson/course.ts'
+import { renameWithRetry } from '../course/lesson/rename-with-retry.ts'
 import { escapeControlChars } from '../lib/terminal-text.ts'
 import { indexSetting } from '../node/packages/index-setting.ts'
-import { pageForAnyCourse } from '../publish/site/built-page.ts'
-import { siteCourse } from '../publish/site/course.ts'
-import { webContainerTags } from '../publish/site/isolated-page.ts'
-import { makeSite } from '../publish/site/make-site.ts'
-import { hashFolder, replaceFolder, sha256, sha256File, writeAtomic } from '../node/system/files.ts'
+import { loadLessonsCached } from '../publish/rebuild/cached-lessons.ts'
+import { SiteUpdate } from '../publish/rebuild/site-update.ts'
+import { replaceFolder } from '../node/system/files.ts'
 
 /**
  * [SC50] Builds the site that a school serves into its data folder, unless it is there already. Returns its folder.
@@ -20,20 +19,36 @@ export async function buildSchoolSite(
   { solutions, local }: { solutions: boolean; local: boolean },
   say: (note: string) => void,
 ): Promise<string> {
-  const course = await siteCourse(root, { solutions, dealsExams: true })
-  if (course.problems.length > 0) throw new UsageError('the course has problems:', course.problems)
-  for (const note of course.notes) say(`${escapeControlChars(note)}\n`)
   const out = path.resolve(data, 'site')
   const options = { local, leftOut: [], index: indexSetting(), isSchool: true }
-  const forClass = { ...course, inPage: { ...course.inPage, audience: 'class' as const } }
-  const { page, image } = await pageForAnyCourse()
-  const files = [...course.files].map(([name, content]) => [name, sha256(content)])
-  const ofFaultline = [hashFolder(page), sha256File(path.join(image, 'manifest.json'))]
-  const key = digest([course.look, forClass.inPage, files, options, ofFaultline, webContainerTags()])
-  const stamp = `${out}.key`
-  if (fs.existsSync(out) && fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === key) return out
-  fs.rmSync(stamp, { force: true })
-  await makeSite(forClass, out, options, (folder) => replaceFolder(folder, out))
-  writeAtomic(stamp, key)
+  const update = new SiteUpdate<string[]>({ lessons: lessonsFolder(root), out, memo: `${out}.key` }, [
+    solutions,
+    options,
+  ])
+  const sayAll = (notes: string[]): void => notes.forEach((note) => say(`${escapeControlChars(note)}\n`))
+  const earlier = await update.findCurrent()
+  if (earlier) {
+    sayAll(earlier)
+    return out
+  }
+
+  const { siteCourse } = await import('../publish/site/course.ts')
+  const loaded = await loadLessonsCached(root)
+  const course = await update.read(() => siteCourse(root, { loaded, solutions, dealsExams: true }))
+  if (course.problems.length > 0) throw new UsageError('the course has problems:', course.problems)
+  sayAll(course.notes)
+  function install(folder: string, kept: ReadonlySet<string>): void {
+    for (const name of kept) {
+      fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
+      renameWithRetry(path.join(out, name), path.join(folder, name))
+    }
+    replaceFolder(folder, out)
+  }
+  await update.write(
+    { ...course, inPage: { ...course.inPage, audience: 'class' } },
+    options,
+    install,
+    () => course.notes,
+  )
   return out
 }

@@ -35,6 +35,6 @@ it('[G49] each check is counted alone and the same every time, and one over the 
   const results = await check()
   expect(results.map(({ instructions }) => Math.round(instructions! / 1e5))).toEqual([1, 59, 1, 59])
   expect(await check()).toEqual(results)
-  expect(describeLongestCheck(results)).toMatch(/^longest: test_heavy, 11\d % /)
+  expect(describeLongestCheck(results)).toMatch(/^slowest check: test_heavy, 11\d % /)
   expect(describeOverBudget(results)).toEqual([expect.stringMatching(/^test_heavy takes 5\.9 million .* 5\.0 million/)])
 })

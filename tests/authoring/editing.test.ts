@@ -83,7 +83,7 @@ describe('[AU5] a view', () => {
     expect(shown(edited(both, SOLUTION!, { [MAIN]: null }), SOLUTION!)).toBe('solved')
   })
 
-  it('makes a wrong solution with the first edit, as a diff, and forgets it without one', async () => {
+  it('makes a mutant with the first edit, as a diff, and forgets it without one', async () => {
     const solved = shown(EXAMPLE, SOLUTION!)
     const draft = edited(EXAMPLE, MUTANT!, { [MAIN]: solved.replace('"world"', '"moon"') })
     expect(draft['mutants/new/mutant.diff']).toContain('+    return {"hello": "moon"}')
@@ -92,7 +92,7 @@ describe('[AU5] a view', () => {
     expect(edited(draft, MUTANT!, { [MAIN]: solved })).toEqual(EXAMPLE)
   })
 
-  it('of the example’s wrong solution follows the solution', () => {
+  it('of the example’s mutant follows the solution', () => {
     const draft = edited(EXAMPLE, SOLUTION!, {
       [MAIN]: `${shown(EXAMPLE, SOLUTION!).replace('hello()', 'greet()')}# More.\n`,
     })
@@ -142,7 +142,7 @@ describe('[AU6] bookkeeping', () => {
     expect(uncollectedChecks(draft)).toMatchObject([{ file: 'checks/outage.py', line: 2 }])
   })
 
-  it('forgets a renamed check and a changed hint, but only in a wrong solution that it keeps', async () => {
+  it('forgets a renamed check and a changed hint, but only in a mutant that it keeps', async () => {
     const renamed = { ...EXAMPLE, 'checks/test_hello.py': 'def test_greets(lab):\n    pass\n' }
     expect(withoutRemovedChecks(renamed, await read(renamed))).toEqual({
       [YAML]: expect.stringContaining('[test_greets]'),

@@ -49,8 +49,8 @@ describe('a judgement', () => {
 
   it('tells one thing once, for all its seeds, and whose log it was', () => {
     const results = [1, 2, 3].map((seed) => result('test_a', seed))
-    expect(problems(results, { kind: 'solution' }, () => 'orders ended its stderr with:\n  KeyError')).toEqual([
-      'test_a fails on seeds 1, 2, 3: took 3 s\norders ended its stderr with:\n  KeyError',
+    expect(problems(results, { kind: 'solution' }, () => 'orders last wrote to stderr:\n  KeyError')).toEqual([
+      'test_a fails on seeds 1, 2, 3: took 3 s\norders last wrote to stderr:\n  KeyError',
     ])
     expect(problems([result('test_a', 2)], { kind: 'solution' })).toEqual(['test_a fails on seed 2: took 3 s'])
     const differ = [result('test_a', 1), result('test_a', 2, { message: 'took 4 s' })]
@@ -78,13 +78,13 @@ describe('a judgement', () => {
       'fails other checks',
       [result('test_b', 1, { hint: '' })],
       {},
-      '`fails` does not name what fails: write `fails: [test_b]` if',
+      '`fails` does not match the failing checks: write `fails: [test_b]` if',
     ],
     [
       'fails other checks of some',
       [result('test_b', 1)],
       { partly: true },
-      '`fails` does not name what fails: correct it, or change',
+      '`fails` does not match the failing checks: correct it, or change',
     ],
     [
       'shows another hint',
@@ -92,12 +92,12 @@ describe('a judgement', () => {
       {},
       'set `hint` to a part of the hint that is shown',
     ],
-    ['passes', [result('test_a', 1, { outcome: 'passed', hint: '' })], {}, 'no check can tell it from the solution'],
+    ['passes', [result('test_a', 1, { outcome: 'passed', hint: '' })], {}, 'the mutant passes every check'],
     [
       'fails on some seeds',
       [result('test_a', 1), result('test_a', 2, { outcome: 'passed' })],
       { fails: ['test_b'] },
-      'it must fail the same checks on every seed',
+      'the mutant must fail the same checks on every seed',
     ],
   ] as const)('of a mutant that %s ends with where to write what', (_, results, more, advice) => {
     expect(problems([...results], more as Partial<Variant>).at(-1)).toContain(`x/mutants/slow/mutant.yaml: ${advice}`)
@@ -107,7 +107,7 @@ describe('a judgement', () => {
     const passes = [result('test_a', 1, { outcome: 'passed' })]
     expect(problems(passes, { kind: 'starter', partly: true })).toEqual([])
     expect(problems(passes, { kind: 'starter' })).toEqual([
-      'the starter passes every check on seed 1: there is nothing left to do',
+      'the starter passes every check on seed 1: the learner has nothing to do',
     ])
   })
 
@@ -135,7 +135,7 @@ describe('the log of a failing service', () => {
 
   it('is that of the one which broke first, its last lines', () => {
     const log = failingServiceLog(result('test_a', 1, { events: [4, 2] }), events).split('\n')
-    expect([log[0], log.length, log.at(-1)]).toEqual(['payments ended its stderr with:', 16, '  KeyError: 1'])
+    expect([log[0], log.length, log.at(-1)]).toEqual(['payments last wrote to stderr:', 16, '  KeyError: 1'])
     expect(log.join()).not.toContain('INFO')
   })
 

@@ -77,7 +77,7 @@ describe('[AU10] the folder', () => {
   it('is refused whole if a file cannot be read, or if it is too large', async () => {
     const entry = { path: 'a/lesson.md', size: 6e6, read: () => Promise.reject(new Error('It was read.')) }
     const upload = { name: 'a', origin: 'a.zip', entries: [entry], left: [] }
-    await expect(readUpload(upload, 'a')).rejects.toThrow('has 1 file with 6 MB')
+    await expect(readUpload(upload, 'a')).rejects.toThrow('has 1 file, totalling 6 MB')
     await expect(readUpload({ ...upload, left: [{ path: 'a/b', why: 'a link' }] }, 'a')).rejects.toThrow('a/b in a.zip')
   })
 })
@@ -86,7 +86,7 @@ describe('[AU11] a shared lesson', () => {
   const linked = (hasSolution: boolean) =>
     readLessonLink(writeLessonLink(stripForLearners(EXAMPLE, { hasSolution }))!.slice(SHARED_PATH.length))
 
-  it('has no solution, wrong solution or withheld check', async () => {
+  it('has no solution, mutant or withheld check', async () => {
     expect(JSON.stringify(linked(false))).not.toMatch(/async def hello|greets-nobody|secret/)
     expect(asShared(await readUntrusted(linked(false), around))).toMatchObject({
       problems: [],

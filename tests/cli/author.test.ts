@@ -168,7 +168,9 @@ it('[G14] faultline author serves the page and the verdicts, and follows each sa
   save('checks/test_hello.py', 'Say hello to the world.', 'Greet the world.')
   expect(await next(({ reads }) => reads[0]?.hint === 'Greet the world.')).toMatchObject({ ran: 6 })
   save('lesson.md', 'minutes', 'minuts')
-  expect((await next(({ broken }) => broken.length > 0)).broken[0]).toContain('minuts: `minuts` is not a key here')
+  expect((await next(({ broken }) => broken.length > 0)).broken[0]).toContain(
+    'minuts: `minuts` is not a valid key here',
+  )
   running.child.kill('SIGINT')
   expect((await running.ended).code).toBe(0)
 })
@@ -180,7 +182,7 @@ it('[G14] check shows on request what a learner with the starter reads', { timeo
   expect([code, stdout]).toEqual([
     0,
     expect.stringContaining(
-      'A learner with the starter reads:\n      It says hello\n        the body was {}\n        Hint: Say hello to the world.\n',
+      'With the starter code, a learner sees:\n      It says hello\n        the body was {}\n        Hint: Say hello to the world.\n',
     ),
   ])
 })

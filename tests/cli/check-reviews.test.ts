@@ -90,7 +90,7 @@ it(
       only('does not reach the goal'),
       only('fails test_responds'),
       only('also reached without the change'),
-      only('reached without a move'),
+      only('reached without any action'),
       only("'nothing' is not defined"),
     ])
   },

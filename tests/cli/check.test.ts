@@ -70,7 +70,7 @@ describe('faultline check', () => {
     expect(human.stdout).toContain(
       '    still missing: at least 5 mutants (it has 1)\n    still missing: a mutant that fails test_says_hello\n' +
         '    Note: the untouched starter earns 1 of 3 points. For it to earn none, add `guards: true` to lessons/course.yaml and run `faultline check --fix`.\n' +
-        '    Note: The solution is too short for a defence of 5 challenges: it adds no Python in which to make a mistake.\n✓ 1 lesson',
+        '    Note: The solution is too short for a defence of 5 challenges. Challenges are made by inserting mistakes into the Python code that the solution adds, and no mistakes can be inserted.\n✓ 1 lesson',
     )
     const json = await faultline(dir, 'check', '--jobs', '1', 'lessons/01-part/01-hello', '--json')
     const { ok, lessons } = JSON.parse(json.stdout) as Report
@@ -119,7 +119,7 @@ describe('faultline check', () => {
     const { code, stdout } = await faultline(dir, 'check', '--jobs', '1', 'lessons')
     expect(code).toBe(1)
     expect(stdout).toContain(
-      'the starter must run, and fail only because of what is missing; it does not start on seeds 1, 2: greeter did not start: ',
+      'the starter must run and fail only for what the learner has to add, but it does not start on seeds 1, 2: greeter did not start: ',
     )
   })
 
@@ -136,18 +136,20 @@ describe('faultline check', () => {
     )
     const { code, stdout } = await faultline(dir, 'check', '--jobs', '1', 'lessons')
     expect(code).toBe(1)
-    expect(stdout).toContain('the starter passes every check on seeds 1, 2: there is nothing left to do')
+    expect(stdout).toContain('the starter passes every check on seeds 1, 2: the learner has nothing to do')
     expect(stdout).toContain(
       'test_status fails on seeds 1, 2: expected 202 == 200 (where 202 = <GET http://greeter:8001/hello: 202 after 0.001 s>.status)\n',
     )
     expect(stdout).toContain('test_says_hello should fail but passes on seeds 1, 2\n')
     expect(stdout).toContain('test_status should pass but fails on seeds 1, 2: expected 201 == 200')
-    expect(stdout).toContain('no hint with "nobody says this" on seeds 1, 2: shown is "Say hello to the world."')
+    expect(stdout).toContain(
+      'no hint with "nobody says this" on seeds 1, 2: the learner sees "Say hello to the world."',
+    )
     expect(stdout).toContain(
       'lessons/01-part/01-hello/lesson.md: points: 4, but its checks are worth 3; write points: 3',
     )
     expect(stdout).toContain(
-      'lessons/01-part/01-hello/mutants/created/mutant.yaml: `fails` does not name what fails: write `fails: [test_status]`',
+      'lessons/01-part/01-hello/mutants/created/mutant.yaml: `fails` does not match the failing checks: write `fails: [test_status]`',
     )
     expect(stdout).toContain('1 lesson, 4 variants')
   })
@@ -163,7 +165,7 @@ describe('faultline check', () => {
     expect(code).toBe(1)
     expect(stdout).toContain(
       [
-        '        greeter ended its stderr with:',
+        '        greeter last wrote to stderr:',
         '          ERROR:    Exception in ASGI application',
         '          Traceback (most recent call last):',
         '            ...',
@@ -176,7 +178,7 @@ describe('faultline check', () => {
     )
     expect(stdout.split('JSONDecodeError').length).toBe(2)
     expect(stdout).toContain(
-      'nothing can be checked on seeds 1, 2: greeter did not start: it ended with code 1: SyntaxError: invalid syntax (main.py, line 1) (greeter/main.py:1)\n        The last lines of its log:\n',
+      'nothing can be checked on seeds 1, 2: greeter did not start: it exited with code 1: SyntaxError: invalid syntax (main.py, line 1) (greeter/main.py:1)\n        The last lines of its log:\n',
     )
     expect(stdout.split('greeter did not start').length).toBe(2)
     expect(stdout).not.toContain('full-trace')
@@ -221,7 +223,10 @@ describe('faultline check', () => {
       '--mutant',
       'nobody',
     )
-    expect([code, stderr]).toEqual([2, 'faultline: 01-part/01-hello has no mutant "nobody". It has: created\n'])
+    expect([code, stderr]).toEqual([
+      2,
+      'faultline: 01-part/01-hello has no mutant "nobody". Its mutants are: created\n',
+    ])
     expect(stdout.match(/0\d-hello/g)).toEqual(['01-hello'])
   })
 
@@ -338,11 +343,11 @@ describe('faultline check', () => {
     expect(await faultline(dir, 'check', '--jobs', '1', 'nowhere')).toMatchObject({
       code: 2,
       stderr:
-        'faultline: nowhere: there is no such folder. Give a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.\n',
+        'faultline: nowhere: there is no such folder. Pass a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.\n',
     })
     expect(await faultline(dir, 'check', '--jobs', '1', '--mutant', 'nobody')).toMatchObject({
       code: 2,
-      stderr: 'faultline: 01-part/01-hello has no mutant "nobody". It has: created\n',
+      stderr: 'faultline: 01-part/01-hello has no mutant "nobody". Its mutants are: created\n',
     })
     const empty = folder({ 'a.txt': '' })
     made.push(empty)
@@ -352,7 +357,7 @@ describe('faultline check', () => {
     })
     expect(await faultline(empty.dir, 'check', 'a.txt')).toMatchObject({
       code: 2,
-      stderr: "faultline: a.txt is a file. Give the lesson's folder: .\n",
+      stderr: "faultline: a.txt is a file. Pass the lesson's folder: .\n",
     })
     const own = folder(project())
     made.push(own)

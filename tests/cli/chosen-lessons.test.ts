@@ -81,10 +81,10 @@ it('[D8] says which lessons a course leaves out, and which part a lesson is in',
     'lessons/unzipped/lessons/01-mine/01-deep/lesson.md': '',
   })
   const { code, stderr } = await faultline(dir, 'lessons')
-  expect(stderr).toMatch(/shallow is left out[^]*01-deep is left out[^]*01-unnamed is in none of the parts/)
+  expect(stderr).toMatch(/shallow is left out[^]*01-deep is left out[^]*01-unnamed is not in any part/)
   expect(code).toBe(0)
   expect((await faultline(dir, 'new', 'course', 'other', 'Other', '--from', 'faultline/timeouts')).stderr).toContain(
-    'is a lesson. Name its part, faultline/resilience',
+    'is a lesson. Pass its part, faultline/resilience',
   )
 })
 
@@ -168,7 +168,7 @@ it('[D8] has its own order in a site and for a learning platform, and a version 
   const reversed = at({ 'lessons/course.yaml': 'parts: [{part: faultline/resilience, lessons: [retries, timeouts]}]' })
   expect((await siteCourse(reversed)).notes).toEqual([
     expect.stringMatching(/links to them are plain text:\n {2}02-one-to-many\/05-blocking-the-loop/),
-    '04-resilience/02-retries comes before what it builds on: 04-resilience/01-timeouts.',
+    '04-resilience/02-retries comes before its prerequisites: 04-resilience/01-timeouts.',
     // A course that names no edition has the first.
     expect.stringMatching(/^There is a newer edition of 2 built-in lessons/),
   ])

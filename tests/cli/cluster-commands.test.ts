@@ -191,7 +191,7 @@ describe('a cluster on the command line', { timeout: 300_000 }, () => {
     const code = path.join(dir, 'orders/main.py')
     const original = readFileSync(code, 'utf8')
     writeFileSync(code, original.replace('first', 'second'))
-    await says('orders/main.py changed: the cluster gets it with')
+    await says('orders/main.py changed: update the cluster with')
     expect(await ask()).toBe('first')
     expect(await kubectl('delete pods -l app=orders')).toMatchObject({ code: 0 })
     expect(await kubectl('rollout status deploy/orders --timeout=60s')).toMatchObject({ code: 0 })

@@ -55,7 +55,7 @@ describe('--cluster', () => {
     expect(working).toEqual(['good'])
     expect(findings.map(({ message }) => message)).toEqual([
       expect.stringContaining('is built from Dockerfile'),
-      expect.stringContaining('`lonely` selects no pod'),
+      expect.stringContaining('`lonely` selects no running pod'),
       expect.stringContaining('secret "keys" not found'),
       expect.stringContaining('`deaf` listens on port 8000, but its Service forwards to port 8001.'),
       expect.stringMatching(/^`probed` is not ready, and listens on port 8000: Readiness probe failed: .*:8080/),

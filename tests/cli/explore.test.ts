@@ -118,7 +118,7 @@ describe('faultline explore', () => {
     [['--crashes', '-1'], '"-1" is not a number of 0 or more'],
     [
       ['--request', 'GET http://orders:8001/ @5s'],
-      'GET http://orders:8001/ would be sent at 5 s, after the search has ended: give it an earlier moment, or set --within to more than 2s',
+      'GET http://orders:8001/ would be sent at 5 s, after the search has ended: send it earlier, or set --within to more than 2s',
     ],
     [['--request', 'orders'], '--request "orders": expected METHOD URL'],
   ])('%j is an error of the command line', async (options, message) => {
@@ -135,7 +135,7 @@ describe('faultline explore', () => {
       'explore',
       '.',
     )
-    expect(stderr).toContain('explore.yaml:4: invariants.0.reqest: `reqest` is not a key here')
+    expect(stderr).toContain('explore.yaml:4: invariants.0.reqest: `reqest` is not a valid key here')
     expect(code).toBe(2)
   })
 })

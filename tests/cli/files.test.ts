@@ -97,7 +97,7 @@ describe('what a learner hands in', () => {
     writeFileSync(path.join(dir, 'mine/stock/main.py'), 'simpler')
     const { code, stdout, stderr } = await faultline(dir, 'test', 'mine', ...LESSON)
     expect(stderr).toBe(
-      "Graded with the lesson's own version of these files, which the lesson does not ask to change: compose.yaml, stock/main.py\n",
+      "Graded with the lesson's own version of these files, which you were not asked to change: compose.yaml, stock/main.py\n",
     )
     expect(stdout).toContain('all passed')
     expect(code).toBe(0)

@@ -48,7 +48,7 @@ describe('[E42] the reports of a search', () => {
 
   it('tell a rule that has held from one that was not tried', () => {
     expect(renderJunitReport(REPORT)).toContain('tests="9" failures="1" errors="0" skipped="7"')
-    expect(renderHtmlReport(REPORT)).toMatch(/1 finding in 5 runs.*4 aimed runs left.*not tried.*held in 3 runs/s)
+    expect(renderHtmlReport(REPORT)).toMatch(/1 finding in 5 runs.*4 targeted runs left.*not tested.*held in 3 runs/s)
     expect(renderHtmlReport({ ...REPORT, findings: [] })).toContain(
       'Nothing broke in 5 runs, but the search is incomplete',
     )

@@ -10,7 +10,7 @@ describe('[Q7] the summary of a run', () => {
     // In pieces, as a run sends them.
     for (let i = 0; i < events.length; i += 100) spending.take(events.slice(i, i + 100))
     expect(billText(spending.bill(events.at(-1)!.t)!)).toMatch(
-      /^A month like this run costs \$[\d.]+ \(compute \$[\d.]+, cold starts \$[\d.]+, requests \$[\d.]+, less \$6\.87 of free tier\)\nThe same on containers that always run: \$[\d.]+$/,
+      /^At this rate, a month costs \$[\d.]+ \(compute \$[\d.]+, cold starts \$[\d.]+, requests \$[\d.]+, less \$6\.87 of free tier\)\nThe same load on always-on containers: \$[\d.]+$/,
     )
     expect(new FunctionCostTracker(pair).bill(1e9)).toBeNull()
   })

@@ -15,7 +15,7 @@ it.each(listed.map((command) => [command.name(), command] as const))(
         },
       })
       .outputHelp()
-    expect(text).toMatch(/\nExamples.*:\n {2}npx faultline [^]*\nExit code: /)
+    expect(text).toMatch(/\nExamples.*:\n( {2}# .+\n {2}npx faultline .+\n)+\n(.+\n)?Exit code: /)
   },
 )
 

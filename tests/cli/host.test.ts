@@ -136,7 +136,7 @@ describe('faultline host', { timeout: 120_000 }, () => {
     const { code, stderr } = await started.ended
     expect(code).toBe(2)
     expect(stderr).toContain(
-      `Port ${port} of this machine is in use by another program, and web publishes it (compose.yaml:5: ports: ["${port}:8000"])`,
+      `Port ${port} on this computer is in use by another program, but web publishes it (compose.yaml:5: ports: ["${port}:8000"])`,
     )
     expect(stderr).toContain('--any-port')
     const easy = hosted({ 'compose.yaml': compose(port), 'web/main.py': app('x') }, '--any-port')

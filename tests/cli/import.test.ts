@@ -92,8 +92,8 @@ it('[G16] converts the text, the files and the order of a TutorialKit course', (
   expect(lost.map(({ file, line, key, message }) => `${path.basename(file)}:${line}: ${key || message}`)).toEqual([
     'meta.md:3: mainCommand',
     'content.mdx:6: terminal',
-    'content.mdx:28: "<Chart />" is a component of the page',
-    'content.md:5: the text has no link that could be its source',
+    'content.mdx:28: "<Chart />" is an unsupported component',
+    'content.md:5: the text has no link to use as a source',
     'content.md:1: the lesson has no solution that differs from its files',
   ])
 })

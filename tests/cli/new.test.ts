@@ -52,14 +52,14 @@ it('[G7] what cannot be begun is told with the way out', async () => {
   const first = await faultline(dir, 'new', 'lesson', '04-resilience', 'Retries')
   expect(first).toMatchObject({ code: 2, stdout: '' })
   expect(first.stderr).toContain(
-    '04-resilience is not a part of a course: it has no module.yaml. Make one: npx faultline new part "Title"',
+    '04-resilience is not a part of a course: it has no module.yaml. Create one: npx faultline new part "Title"',
   )
   await faultline(dir, 'new', 'part', 'Resilience')
   expect((await faultline(dir, 'new', 'lesson', '4-resilience', 'Retries')).stderr).toContain(
     'The parts here: 01-resilience',
   )
   expect((await faultline(dir, 'new', 'lesson', '01-resilience', '\u91cd\u8bd5')).stderr).toContain(
-    'has no letter from a to z',
+    'needs at least one letter from a to z',
   )
-  expect((await faultline(dir, 'new', 'course', '.', 'Mine')).stderr).toContain('. has a folder lessons/ already')
+  expect((await faultline(dir, 'new', 'course', '.', 'Mine')).stderr).toContain('. already has a lessons/ folder')
 })

@@ -205,9 +205,9 @@ describe('a folder over HTTP', () => {
   })
 
   it.each([
-    ['without the token', { headers: { authorization: 'Bearer another' } }, 'does not know the token'],
-    ['by another name', { headers: { host: 'faultline.example:80' } }, 'localhost only'],
-    ['for a page of another origin', { headers: { origin: 'http://localhost:1' } }, 'Another page'],
+    ['without the token', { headers: { authorization: 'Bearer another' } }, 'access token is missing or wrong'],
+    ['by another name', { headers: { host: 'faultline.example:80' } }, 'only accepts requests to localhost'],
+    ['for a page of another origin', { headers: { origin: 'http://localhost:1' } }, 'Other sites'],
   ])('[O5] is refused %s', async (_, asked, why) => {
     for (const way of ['/folder/files', '/folder/changes']) {
       const { status, json } = await ask(way, asked)
@@ -302,14 +302,14 @@ describe('what a folder is', () => {
 
   it('[O4] has a limit for its texts', async () => {
     writeFileSync(path.join(dir, 'big.txt'), '\u00e9'.repeat(LIMITS.folderBytes / 2))
-    await expect(readFolder(dir)).rejects.toThrow('more than 64 MB (at')
+    await expect(readFolder(dir)).rejects.toThrow('more than 64 MB of text (reached at')
   })
 
   it.runIf(process.platform === 'linux')('[O4] has a limit for their number, and reads none beyond it', async () => {
     mkdirSync(path.join(dir, 'many'))
     for (let i = 0; i < 201; i++) writeFileSync(path.join(dir, 'many', `${i}.txt`), '')
     for (let i = 0; i < LIMITS.folderFiles / 200; i++) symlinkSync('many', path.join(dir, `again-${i}`))
-    await expect(readFolder(dir)).rejects.toThrow('holds more than 20,000 files')
+    await expect(readFolder(dir)).rejects.toThrow('contains more than 20,000 files')
   })
 
   it.runIf(process.platform === 'linux')('[O4] says in words what may not be written', async () => {

@@ -31,7 +31,7 @@ describe('[P35] doctor', () => {
     const first = await faultline(dir, 'doctor', '.', '--for', '1s')
     expect(first.stdout).toMatch(/:1: planted-words has no version ==9: the newest is 1\.5\. Docker cannot build/)
     expect(first.stdout).toMatch(/:2: planted-wrods is not on the package index\. Docker cannot build/)
-    expect(first.stdout).toMatch(/`a` ended.*\n +The fault is in the project: correct requirements\.txt:1/)
+    expect(first.stdout).toMatch(/`a` ended.*\n +This is an error in the project: fix requirements\.txt:1/)
     expect(first.stdout).toMatch(/`b` ended.*\n +This is a limit of the lab/)
     // Now there is a lock.
     expect((await faultline(dir, 'doctor', '.', '--no-start')).stdout).toMatch(/planted-words has no .* Docker cannot/)
@@ -41,7 +41,7 @@ describe('[P35] doctor', () => {
     index(wheel('tenacity', '1.0', '', ['orjson']))
     const dir = inFolder({ 'requirements.txt': 'tenacity==1.0\n', 'main.py': 'import orjson' })
     expect((await faultline(dir, 'doctor', '.', '--for', '1s')).stdout).toMatch(
-      /It may come with `tenacity`.* limit of the lab\. orjson cannot run here\. .* use json/,
+      /The module may be installed by `tenacity`.* limit of the lab\. orjson cannot run here\. .* use json/,
     )
   })
 })

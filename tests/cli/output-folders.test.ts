@@ -79,7 +79,7 @@ it(
     const dir = tempFolder({ 'web/public/index.html': 'mine' })
     expect(await faultline(dir, 'issuer', 'new', 'web', '--name', 'A', '--url', 'https://a.example')).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('public exists already'),
+      stderr: expect.stringContaining('public already exists'),
     })
   },
   LONG,

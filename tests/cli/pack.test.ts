@@ -20,7 +20,7 @@ describe('[P13] faultline pack', () => {
     const dir = inFolder({})
     expect(await faultline(dir, 'pack', 'add', 'NumPy')).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/is here already/) as string,
+      stdout: expect.stringMatching(/is already installed/) as string,
     })
     expect(await faultline(dir, 'pack', 'remove', 'numpy')).toMatchObject({
       code: 0,

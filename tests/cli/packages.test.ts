@@ -158,7 +158,7 @@ describe('[P10] packages that a project asks for', () => {
       'requirements.txt:2: mysqlclient cannot run here: it is compiled for other machines. Of the database servers, a lab has PostgreSQL',
     )
     expect(stdout).toContain(
-      'requirements.txt:3: planted-native cannot run here: the package index has no build of it for every machine',
+      'requirements.txt:3: planted-native cannot run here: it is compiled, and the package index has no pure-Python build of it',
     )
     expect(stdout).toContain('requirements.txt:4: git+https://example.org/x.git is in a repository')
     expect(stdout).toMatch(
@@ -169,7 +169,7 @@ describe('[P10] packages that a project asks for', () => {
     expect(await faultline(dir, 'run', '.', '--for', '1s')).toMatchObject({
       stderr: '',
       stdout: expect.stringContaining(
-        'requirements.txt:3: planted-native cannot run here: the package index has no',
+        'requirements.txt:3: planted-native cannot run here: it is compiled, and the package index has no',
       ) as string,
     })
   })

@@ -51,7 +51,7 @@ describe('faultline test', () => {
     expect(said).toMatchObject({ code: 1, stderr: '' })
     expect(said.stdout.split('Point of no return')).toHaveLength(2)
     expect(said.stdout).toMatch(
-      /\nPoint of no return It says hello \(seed 1\)\n {4}No other timing saves it, not even from the start: .*\n$/,
+      /\nPoint of no return It says hello \(seed 1\)\n {4}No other timing makes the check pass: .*\n$/,
     )
     const json = await faultline(dir, 'test', '.', '--json', '--bisect')
     expect(JSON.parse(json.stdout)).toMatchObject({
@@ -69,14 +69,14 @@ describe('faultline test', () => {
       '1,2',
     )
     expect(breaks.stdout).toContain(
-      '    greeter ended its stderr with:\n      ERROR:    Exception in ASGI application\n',
+      '    greeter last wrote to stderr:\n      ERROR:    Exception in ASGI application\n',
     )
     // Once as the cause, and once in what the service printed.
     expect(breaks.stdout.split('greeter raised an exception at greeter/main.py:').length).toBe(2)
     expect(breaks.stdout.split('ZeroDivisionError').length).toBe(3)
     expect(breaks.stdout).toContain('✗ It says hello (seed 2, as on seed 1)\n✗ Status (seed 2, as on seed 1)\n')
     const dead = await faultline(inFolder(project({ 'greeter/main.py': 'def (\n' })), 'test', '.')
-    expect(dead.stdout).toContain('    greeter did not start: it ended with code 1: SyntaxError')
+    expect(dead.stdout).toContain('    greeter did not start: it exited with code 1: SyntaxError')
     expect(dead.stdout).toContain('    | SyntaxError: invalid syntax\n✗ Status (seed 1, as above)\n')
   })
 
@@ -97,19 +97,19 @@ describe('faultline test', () => {
     [
       'a folder without a lab',
       { 'checks/test_a.py': 'def test_a(lab): pass\n' },
-      `compose.yaml: there is no such file. It has to say which services run. Write one (${ROOT}docs/projects/COMPOSE.md), for example:\n\n  services:\n`,
+      `compose.yaml: there is no such file. A project needs this file to define its services. Write one (${ROOT}docs/projects/COMPOSE.md), for example:\n\n  services:\n`,
     ],
     [
       'a Compose file of another name',
       { 'compose.yml': '' },
-      'compose.yml:1: a Compose file is a map with the key `services`',
+      'compose.yml:1: a Compose file must be a map with the key `services`',
     ],
     [
       'a template without a function',
       { 'template.yaml': 'Resources:\n  A: {Type: AWS::Serverless::Funktion}\n' },
       'template.yaml:2: AWS has no resources of the type AWS::Serverless::Funktion\n    Did you mean AWS::Serverless::Function?',
     ],
-    ['a folder above the lab', { 'one/compose.yaml': '' }, 'Give the folder that holds one: one. '],
+    ['a folder above the lab', { 'one/compose.yaml': '' }, 'Pass a folder that has one: one. '],
     [
       'a Compose file that is no text',
       { 'compose.yaml': new Uint8Array([255, 254]) },
@@ -148,7 +148,7 @@ describe('faultline test', () => {
       'compose.yaml',
       ...(command === 'exec' ? ['--', 'python', '-V'] : []),
     )
-    expect([code, stderr]).toEqual([2, 'faultline: compose.yaml is a file. Give the folder that it is in: .\n'])
+    expect([code, stderr]).toEqual([2, 'faultline: compose.yaml is a file. Pass its folder: .\n'])
   })
 })
 
@@ -190,7 +190,7 @@ describe('faultline run', () => {
     expect(code).toBe(0)
     expect(stdout).toContain('Uvicorn running on http://0.0.0.0:8001')
     expect(stdout).toMatch(/request-1: 200 \{"hello":"world"\}/)
-    expect(stdout).toMatch(/20 virtual s in [\d.]+ s, \d+ events, log [0-9a-f]{64}/)
+    expect(stdout).toMatch(/20 virtual s in [\d.]+ s, \d+ events, hash of the event log [0-9a-f]{64}/)
     const log = readFileSync(path.join(dir, 'events.jsonl'), 'utf8')
       .trimEnd()
       .split('\n')
@@ -271,8 +271,8 @@ describe('faultline run', () => {
     [['--log', 'no/such/folder.jsonl'], '--log no/such/folder.jsonl cannot be written'],
     [['--for', 'ever'], '"ever" is not a duration'],
     [['--for', '99999h'], '"99999h" is too long: a run has at most 2400h (100 days) of virtual time'],
-    [['--for', '5s', '--request', `${GET} @7s`], `--request "${GET}" would come at 7 s, but the run ends at 5 s`],
-    [['--for', '5s', '--fault', '{"type": "down", "at": "7s"}'], '--fault down would come at 7 s'],
+    [['--for', '5s', '--request', `${GET} @7s`], `--request "${GET}" is scheduled at 7 s, but the run ends at 5 s`],
+    [['--for', '5s', '--fault', '{"type": "down", "at": "7s"}'], '--fault down is scheduled at 7 s'],
   ])('%j is an error of the command line', async (options, message) => {
     const { code, stderr } = await faultline(inFolder(project()), 'run', '.', ...options)
     expect(stderr).toContain(message)
@@ -402,7 +402,7 @@ describe('the checks of a lesson', () => {
     expect(graded.code).toBe(1)
     expect(await faultline(dir, 'test', 'mine')).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining("or take a lesson's: npx faultline test mine --lesson") as string,
+      stderr: expect.stringContaining("or use a lesson's checks: npx faultline test mine --lesson") as string,
     })
     expect(await faultline(dir, 'test', 'mine', '--lesson', 'lessons')).toMatchObject({
       code: 2,

@@ -31,7 +31,7 @@ describe('--fault', () => {
       command: { spec: { type: 'crash' } },
     })
     await expect(read({ type: 'crash', at: 'lunch' })).rejects.toThrow('at: must be one of step, file, process.ready')
-    await expect(read({ type: 'down', at: 'lunch' })).rejects.toThrow('"lunch" is not a moment of virtual time')
+    await expect(read({ type: 'down', at: 'lunch' })).rejects.toThrow('"lunch" is not a valid time')
     await expect(read({ type: 'down', at: '99999h' })).rejects.toThrow('"99999h" is too long')
   })
 
@@ -71,11 +71,9 @@ describe('--request', () => {
       at: null,
       request: { body: 'image@4f2a' },
     })
-    expect(() => readRequest(`${url} @2`, 'r')).toThrow(
-      'r: "@2" is not a moment of virtual time; write @2s, @500ms or @1h30m',
-    )
-    expect(() => readRequest(`${url} @soon`, 'r')).toThrow('"@soon" is not a moment')
-    expect(() => readRequest(`POST http://orders:8001/ {"a": 1} @2.5`, 'r')).toThrow('"@2.5" is not a moment')
+    expect(() => readRequest(`${url} @2`, 'r')).toThrow('r: "@2" is not a valid time; write @2s, @500ms or @1h30m')
+    expect(() => readRequest(`${url} @soon`, 'r')).toThrow('"@soon" is not a valid time')
+    expect(() => readRequest(`POST http://orders:8001/ {"a": 1} @2.5`, 'r')).toThrow('"@2.5" is not a valid time')
   })
 })
 

@@ -124,7 +124,7 @@ it('[PG19] [E30] neither the page nor the command takes status 500 during an out
 
 it.each([
   [['--strategy', 'rules', '--seeds', '1'], 'Use --strategy random'],
-  [['--strategy', 'random', '--time', '5s'], 'this one runs seeds'],
+  [['--strategy', 'random', '--time', '5s'], 'Limit a random search with --seeds'],
 ])('[E30] swarm %j is refused', async (options, message) => {
   const ended = await faultline(inFolder(CARELESS_SHOP), 'swarm', '.', ...options)
   expect(ended).toMatchObject({ code: 2, stderr: expect.stringContaining(message) })

@@ -111,7 +111,7 @@ it('[E30] [E40] [E41] [E42] swarm finds a bug without any set-up, and saves it a
     '10m',
   )
   expect([found.code, found.stderr]).toEqual([1, ''])
-  expect(found.stdout).toContain('GET /notes/{note_id} blames the client with status 404 when store is unavailable')
+  expect(found.stdout).toContain('GET /notes/{note_id} returns the client error 404 when store is unavailable')
   expect(found.stdout).toContain('api/main.py:52: raise HTTPException(404')
   expect(found.stdout).toContain('Lesson: Call another service')
   expect(found.stdout).toContain('Debug: faultline open app --finding')
@@ -197,7 +197,7 @@ it('[E23] [E39] sends set-up requests and DELETE, and first reports what gets 50
   const { stdout } = await faultline(dir, 'swarm', '.', '--setup', setup, '--time', '10m', '--json')
   const { findings } = JSON.parse(stdout) as { findings: { title: string; code: { text: string }; check: string }[] }
   expect(findings.map(({ title, code }) => `${title}: ${code.text}`)).toEqual([
-    expect.stringMatching(/^GET \/makers.* gets status 500 although nothing is down: raise HTTPException\(500/),
+    expect.stringMatching(/^GET \/makers.* gets status 500 even though all services are up: raise HTTPException\(500/),
     expect.stringMatching(/^DELETE \/tins.* gets status 500 if it is sent a second time: del shop/),
   ])
   fs.mkdirSync(path.join(dir, 'checks'))
@@ -209,12 +209,12 @@ it('[E23] [E39] sends set-up requests and DELETE, and first reports what gets 50
 }, 300_000)
 
 it.each([
-  [['swarm', '.', '--time', '1ms'], 'Time ran out before the first run had ended'],
+  [['swarm', '.', '--time', '1ms'], 'Time ran out before the first run finished'],
   [
     ['swarm', '.', '--seeds', '1', '--request', 'GET http://api:8000/', '--time', '5s'],
-    '--time limits a search by the general rules',
+    '--time only applies to --strategy rules',
   ],
-  [['open', '.', '--no-browser', '--finding', 'compose.yaml'], '--finding compose.yaml: it holds no finding'],
+  [['open', '.', '--no-browser', '--finding', 'compose.yaml'], '--finding compose.yaml: it contains no finding'],
 ])('[E30] [E43] %j is refused', async (args, message) => {
   const { dir, remove } = folder({ 'compose.yaml': COMPOSE, 'api/main.py': main(false), 'store/main.py': STORE })
   onTestFinished(remove)

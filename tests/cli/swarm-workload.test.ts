@@ -18,7 +18,7 @@ it('[E20] [E22] swarm needs only the set-up step of a project with a login and a
   expect(stdout).toContain('Without faults, 7 of 8 endpoints succeeded:')
   for (const line of [`201 POST ${api}/folders/\n`, `200 PUT ${api}/notes/{id}\n`, `200 GET ${api}/notes/{id}\n`])
     expect(stdout).toContain(line)
-  expect(stdout).toContain('The requests are signed in as the user in FIRST_SUPERUSER.')
+  expect(stdout).toContain('The search signs in as the user in FIRST_SUPERUSER.')
 })
 
 it.each(['swarm', 'explore'])(

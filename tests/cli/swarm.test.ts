@@ -217,7 +217,7 @@ describe('faultline swarm', () => {
       'nothing to drive it',
       { 'compose.yaml': 'services:\n  job:\n    build: job\n    command: python main.py\n', 'job/main.py': 'pass\n' },
       [],
-      'give --request',
+      'pass --request',
     ],
     ['a header that is none', lab(), ['--header', 'Bearer abc'], '--header "Bearer abc": expected NAME: VALUE'],
     [
@@ -230,7 +230,7 @@ describe('faultline swarm', () => {
       'a key that it does not know',
       lab({ 'swarm.yaml': 'request: GET http://orders:8001/\n' }),
       [],
-      'swarm.yaml:1: request: `request` is not a key here',
+      'swarm.yaml:1: request: `request` is not a valid key here',
     ],
     [
       'a service that is not there',
@@ -273,7 +273,12 @@ describe('faultline swarm', () => {
       [],
       'swarm.yaml:5: invariants.0.body: "(" is not a regular expression',
     ],
-    ['a misspelt key', lab({ 'swarm.yaml': 'set-up: []\n' }), [], 'swarm.yaml:1: set-up: `set-up` is not a key here'],
+    [
+      'a misspelt key',
+      lab({ 'swarm.yaml': 'set-up: []\n' }),
+      [],
+      'swarm.yaml:1: set-up: `set-up` is not a valid key here',
+    ],
     [
       'checks that cannot run',
       project({ 'checks/test_hello.py': 'import nothing\n' }),

@@ -53,10 +53,10 @@ it('[A5] from a graded class to a badge that others can verify, run again and se
   const revoked = await run('verify', made.badge('zoe'), '--issuer', 'new', '--json')
   expect([revoked.code, JSON.parse(revoked.stdout)]).toMatchObject([
     1,
-    { genuine: false, repeated: null, problems: ['Its issuer has revoked it: Not their own work'] },
+    { genuine: false, repeated: null, problems: ['The issuer has revoked this badge: Not their own work'] },
   ])
   vi.stubEnv('FAULTLINE_PASSPHRASE', 'not the passphrase')
-  expect((await run('issuer', 'publish', 'new')).stderr).toContain('not the passphrase of the signing key')
+  expect((await run('issuer', 'publish', 'new')).stderr).toContain('Wrong passphrase for the signing key')
 })
 
 it('[A12] a badge of the first release stays genuine, whatever happens to its evidence and its lesson', async () => {
@@ -118,6 +118,6 @@ it('[A12] evidence records the versions that it was graded with, and a failed ru
   rmSync(made.at('lessons'), { recursive: true })
   expect(await replayEvidence(text, made.dir)).toMatchObject({
     repeated: false,
-    message: expect.stringContaining('holds no lessons'),
+    message: expect.stringContaining('contains no lessons'),
   })
 })

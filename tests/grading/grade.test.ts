@@ -101,7 +101,7 @@ it(
     expect([again.stderr.includes(' waiting: '), read()]).toEqual([false, written])
 
     const gradebook = await faultline(one.dir, ...args, '--gradebook', 'export.csv')
-    expect(gradebook.stderr).toMatch(/Not found for certain in the gradebook: =cmd, ben, eva\. /)
+    expect(gradebook.stderr).toMatch(/No reliable match in the gradebook: =cmd, ben, eva\. /)
     expect(gradebook).toMatchObject({ code: 1 })
     expect(readFileSync(path.join(one.dir, 'out/gradebook.csv'), 'utf8')).toBe(
       'First name,Surname,Email address,Hello\r\nAnna,Berg,anna@school.example,100\r\nCem,Ak,cem@school.example,75\r\n',

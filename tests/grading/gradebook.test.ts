@@ -97,7 +97,7 @@ describe('[GR6] a gradebook of Canvas', () => {
     const { lines, notes } = filled(ASSIGNED.replace('12.00', 'EX'), [['anna', FIRST, 4]])
     expect([lines[3], notes.at(-1)]).toEqual([
       expect.stringContaining(',A,EX,'),
-      expect.stringContaining('excused in the gradebook, and left so: Anna Berg'),
+      expect.stringContaining('left as excused in the gradebook: Anna Berg'),
     ])
   })
 

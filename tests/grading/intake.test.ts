@@ -79,9 +79,7 @@ describe('[GR2] a submission', () => {
     expect(read.attempts.map(({ files }) => files)).toEqual([
       { 'clock/main.py': projectOf('')['clock/main.py'], 'greeter/main.py': MAIN },
     ])
-    expect(read.notes).toEqual([
-      expect.stringContaining('only some of the files that it asks for were submitted by a.'),
-    ])
+    expect(read.notes).toEqual([expect.stringContaining('only some of the required files were submitted by a.')])
     expect(rejectedIn(read)).toEqual([
       expect.stringContaining("class/b/clock.zip: the lesson's other files are in greeter.zip"),
     ])
@@ -107,7 +105,7 @@ describe('[GR2] a submission', () => {
     )
     expect(attempts[0]!.notes).toEqual([
       'Main (1).py was graded as greeter/main.py.',
-      'The lesson does not ask for changes to clock/main.py, so its own version was used.',
+      "The lesson does not ask for changes to clock/main.py, so the lesson's version was used.",
     ])
   })
 
@@ -163,7 +161,7 @@ describe('[GR1] a class', () => {
     expect(rejectedIn(read)).toEqual([
       'class/b.json: it is empty',
       expect.stringMatching(/^class\/c.docx: expected the files of a lesson, but found only c.docx/),
-      expect.stringMatching(/^class\/d: nothing says which lesson it is for \(found main.py\). Use --lesson/),
+      expect.stringMatching(/^class\/d: its lesson could not be identified \(found main.py\). Use --lesson/),
       'class/e.json: it is damaged: it is cut short',
     ])
     expect(read.unused.map((one) => one.place).sort()).toEqual([
@@ -225,7 +223,7 @@ describe('[GR1] a class', () => {
       createZip({ 'main.py': MAIN }),
     )
     expect(rejectedIn(await classOf({ 'class/one.zip': nested }, { lesson: HELLO }))).toEqual([
-      expect.stringContaining('too deep within other archives'),
+      expect.stringContaining('too deeply in other archives'),
     ])
   })
 

@@ -147,7 +147,7 @@ it('[G8] nothing is taken on trust from a thread that may have been taken over',
     { outputs: [{ kind: 'worked', work: { fd: 'x' } }], deadline: null },
     { outputs: [{ kind: 'exit', code: NaN, cause: 'exit', detail: '' }], deadline: null },
   ]
-  for (const result of wrong) expect(() => readStep(result)).toThrow('it answered what no interpreter answers')
+  for (const result of wrong) expect(() => readStep(result)).toThrow('it sent an invalid response')
 })
 
 it('[G8] a service is trusted only as the lesson has it: its files and its command', () => {

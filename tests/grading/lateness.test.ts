@@ -41,8 +41,8 @@ describe('[GR4] lateness', () => {
     expect(lateness(read)).toEqual(['a_1 on time (canvas)', 'b_2 late 2 (table)'])
     expect(read.notes).toEqual([
       expect.stringContaining('not in the class: zed (line 3)'),
-      expect.stringContaining('in that of the deadline, 2020-01-14 23:59 +01:00'),
-      expect.stringContaining('late if Canvas has marked it so'),
+      expect.stringContaining("in the deadline's time zone, 2020-01-14 23:59 +01:00"),
+      expect.stringContaining('late if Canvas has marked it as late'),
     ])
   })
 
@@ -57,7 +57,7 @@ describe('[GR4] lateness', () => {
   it('is not taken from an archive of the class', async () => {
     const files = { 'all.zip': createZip({ 'A_1_assignsubmission_file/main.py': MAIN }), ...policy() }
     await expect(classOf(files, { submissions: 'all.zip', dates: { 'all.zip': '2020-01-15' } })).rejects.toThrow(
-      'the archive does not say when these learners submitted: A.',
+      'the archive has no submission time for these learners: A.',
     )
     expect(lateness(await classOf(files, { submissions: 'all.zip', dates: { 'all.zip': '2020-01-13' } }))).toEqual([
       'A on time (download)',

@@ -169,6 +169,8 @@ it(
       rows.map(({ name, total, outOf, lessons }) => [name, total, outOf, lessons]),
       [],
     ])
-    expect((await grade('--withheld', 'other')).stderr).toContain(`grading.yaml has other rules for ${lesson}`)
+    expect((await grade('--withheld', 'other')).stderr).toContain(
+      `grading.yaml and the school have different rules for ${lesson}`,
+    )
   },
 )

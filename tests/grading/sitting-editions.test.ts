@@ -87,6 +87,6 @@ it('[Z9] [Z10] [GR21] `grade` and `verify` use an archived edition after a chang
   const holder = fs.readdirSync(at('badges')).find((name) => name.startsWith('learner-one-'))!
   const badge = path.join('badges', holder, '01-part-01-quiz.svg')
   const { code, stdout } = await run('verify', badge, '--issuer', 'school', '--evidence', 'results/evidence')
-  expect([code, stdout]).toEqual([0, expect.stringContaining('the sitting was played again, with the same result')])
+  expect([code, stdout]).toEqual([0, expect.stringContaining('the sitting was run again, with the same result')])
   expect(stdout).toContain('Quiz: 10 minutes')
 })

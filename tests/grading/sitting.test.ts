@@ -59,7 +59,7 @@ it('[Z5] [A6] from sittings to a badge with skills and conditions, whose evidenc
   ])
   expect(ungraded.map(({ learner, problem }) => [learner, problem])).toEqual([
     ['forger', expect.stringContaining('command 1 is not allowed')],
-    ['redrawn', 'the sitting has the seed 5, and redrawn was given 4.'],
+    ['redrawn', 'the sitting used seed 5, but redrawn was given 4.'],
   ])
   await run('issuer', 'new', 'school', '--name', 'A school', '--url', 'https://school.example/badges')
   await run('certify', 'results', '--issuer', 'school', '--out', 'badges')
@@ -77,7 +77,7 @@ it('[Z5] [A6] from sittings to a badge with skills and conditions, whose evidenc
     'Quiz: 10 minutes on a running system with up to 1 minute of pause, replayed by the issuer (1 sitting submitted). The work was not supervised.',
   )
   expect(stdout).toMatch(/Parting: 5/)
-  expect(stdout).toContain('the sitting was played again, with the same result and the same log')
+  expect(stdout).toContain('the sitting was run again, with the same result and the same log')
   expect(code).toBe(0)
 })
 
@@ -110,7 +110,7 @@ it('[Z7] `check` proves the tasks, and finds a wrong repair that counts', async 
     ),
   )
   const { code, stdout } = await faultline(lax.dir, 'check', LESSON, '--mutant', 'hi/other').finally(() => lax.remove())
-  expect([code, stdout]).toEqual([1, expect.stringContaining('tasks/hi/wrong/other.diff counts as a repair')])
+  expect([code, stdout]).toEqual([1, expect.stringContaining('tasks/hi/wrong/other.diff is accepted as a repair')])
 })
 
 it('says why the file of a sitting cannot be read', async () => {

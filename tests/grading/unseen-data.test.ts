@@ -63,7 +63,7 @@ describe('[G36] unseen data', () => {
     const [failure, ...others] = failures(copied)
     expect([copied.points, others]).toEqual([1, []])
     expect(failure!.message).toMatch(
-      new RegExp(`^With other data than in the lesson \\(seed ${failure!.seed}\\): \\w+ was`),
+      new RegExp(`^With different data from the lesson's \\(seed ${failure!.seed}\\): \\w+ was`),
     )
     const unseen = namesIn(failure!.message)
     expect(namesIn((await test('--seeds', String(failure!.seed))).stdout)).toEqual(unseen)

@@ -35,7 +35,7 @@ describe('[GR8] withheld checks', { timeout: 240_000 }, () => {
     expect(read('out/index.html')).toMatch(problem)
     expect(JSON.parse(read('out/results.json'))).toMatchObject({
       results: [],
-      ungraded: [{ learner: 'one', problem: 'the instructor has yet to correct its checks.' }],
+      ungraded: [{ learner: 'one', problem: "the instructor has yet to correct the lesson's checks." }],
     })
 
     write(CHECK, statusIs(404))

@@ -131,7 +131,7 @@ describe('[Q6] functions in a Compose file', () => {
   })
 
   it.each([
-    ['{max_instance: 3}', '`max_instance` is not a setting of a function', 'Did you mean `max_instances`?'],
+    ['{max_instance: 3}', '`max_instance` is not a function setting', 'Did you mean `max_instances`?'],
     ['{plan: flex}', '"flex" is not one of `gen2` and `gen1`', 'For example: gen2'],
     ['{max_instances: 0}', '`max_instances` must be a whole number from 1 to 3000', ''],
     ['5', '`x-function` must be a map', 'x-function: {max_instances: 3'],

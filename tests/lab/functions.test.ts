@@ -65,7 +65,7 @@ describe('[Q1] a function in a Compose file', () => {
     })
     expect(only(problems)).toMatchObject({
       line: 6,
-      message: 'an environment of the function `hello` has the name hello-1, too',
+      message: 'the function `hello` already uses the name hello-1 for one of its instances',
     })
   })
 

@@ -414,7 +414,7 @@ it('[Q5] the services of a template have names of their own', () => {
   expect(only(read(hello('', other('Other', 'FunctionName: Hello-1'))).problems)).toMatchObject({
     file: 'template.yaml',
     line: 9,
-    message: 'an environment of the function `Hello` has the name Hello-1, too',
+    message: 'the function `Hello` already uses the name Hello-1 for one of its instances',
   })
 })
 

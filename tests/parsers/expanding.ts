@@ -92,7 +92,7 @@ export const LESSONS: Record<string, Expanding> = {
         times(n, (i) => `key${i}: a\n`, ''),
       ),
     5000,
-    'the frontmatter has',
+    'the frontmatter is',
   ),
   'a path': kind((n) => ({ [`start/${'a/'.repeat(n)}a`]: '' }), 5000, 'the path has', /^start\/a/),
   'messages of a sequence': kind(
@@ -136,7 +136,7 @@ export const LESSONS: Record<string, Expanding> = {
     'map.svg',
   ),
   tables: kind((n) => withText(table(250).repeat(n)), 50, '30,000 paragraphs, cells'),
-  references: kind((n) => withText(references(n)), 10_000, 'addresses and titles'),
+  references: kind((n) => withText(references(n)), 10_000, 'URLs and titles'),
   hints: kind((n) => withText('::: hint\nA.\n:::\n\n'.repeat(n)), 5000, '500 sections, hints'),
   'nested hints': kind(
     (n) => withText(times(n, (i) => `${':'.repeat(3 + ((n - i) % 90))} hint`)),
@@ -148,7 +148,7 @@ export const LESSONS: Record<string, Expanding> = {
     4000,
     '500 characters',
   ),
-  answers: kind((n) => withText(`::: question A\n${times(n, (i) => `- [x] ${i}`)}\n:::`), 5000, '100 mistakes'),
+  answers: kind((n) => withText(`::: question A\n${times(n, (i) => `- [x] ${i}`)}\n:::`), 5000, '100 errors'),
   code: kind((n) => withText(fence('python', 'f(a, "b")\n'.repeat(n))), 9000, 'the code in the text'),
   'a line of code': kind((n) => withText(fence('sh', '$(a '.repeat(n))), 5000, '500 characters'),
   'broken links': kind(
@@ -158,7 +158,7 @@ export const LESSONS: Record<string, Expanding> = {
         many(400, (i) => [`start/${'a'.repeat(100)}${i}`, '']),
       ),
     1000,
-    '100 mistakes',
+    '100 errors',
   ),
   'changes of a large file': kind(
     (n) => ({
@@ -286,5 +286,5 @@ export const PROJECTS: Record<string, Expanding> = {
 export const READMES: Record<string, Pick<Expanding, 'beyond' | 'words'> & { make(size: number): string }> = {
   text: { make: (n) => '*a* '.repeat(n), beyond: 1e6, words: 'more than 200 kB' },
   tables: { make: (n) => table(250).repeat(n), beyond: 100, words: 'cells' },
-  references: { make: references, beyond: 30_000, words: 'addresses and titles' },
+  references: { make: references, beyond: 30_000, words: 'URLs and titles' },
 }

@@ -96,7 +96,7 @@ describe('[R1] lesson texts', () => {
     expect(withBody(`${link}\n`).problems).toEqual([
       expect.objectContaining({
         file: 'lesson.md',
-        message: expect.stringMatching(/points at nothing|leads to no section/),
+        message: expect.stringMatching(/has no target|does not match any section/),
       }),
     ])
   })
@@ -111,7 +111,7 @@ describe('[R1] lesson texts', () => {
       expect.objectContaining({
         line: 12,
         key: 'requests.0.url',
-        message: 'this is no address of a service',
+        message: 'this is not the URL of a service',
         help: expect.stringContaining('http://SERVICE:PORT/path'),
       }),
     )
@@ -163,7 +163,7 @@ describe('[R1] experiments and faults', () => {
 
   it('a recorded run says what is missing (seed 7)', () => {
     expect(() => parseSchedule('{"format":"faultline-schedule/1","seed":1,"until":1}', 'run.json')).toThrow(
-      'run.json: commands: is missing. Give a file from',
+      'run.json: commands: is missing. Pass a file from',
     )
   })
 })

@@ -269,7 +269,7 @@ describe('[SC71] the college’s sign-in', () => {
 
   it('[SC63] trusts Entra ID’s addresses in the domains that the owner names, except those of guests', async () => {
     const { code } = await newClass('Name,Email\nLearner One,one@college.example')
-    expect(await refusal(await enter(fromEntra('a'), code))).toEqual(saying(422, 'name the college’s domains'))
+    expect(await refusal(await enter(fromEntra('a'), code))).toEqual(saying(422, 'add the college’s email domains'))
     expect(await refusal(await register({ domains: 'college' }))).toEqual(saying(422, 'such as college.example'))
     await register({ domains: '@College.example, other.example', numberClaim: '' })
     for (const guest of [{ idp: 'https://elsewhere.example' }, { acct: 1 }, { xms_edov: false }])
@@ -306,7 +306,7 @@ describe('[SC71] the college’s sign-in', () => {
     const { code } = await newClass()
     const person = (email: string) => ({ sub: email, email, email_verified: true })
     for (const email of ['me@mail.example', 'me@college.example.org', 'me@evil.example@college.example'])
-      expect(await refusal(await enter(person(email), code))).toEqual(saying(403, 'only accounts of college.example'))
+      expect(await refusal(await enter(person(email), code))).toEqual(saying(403, 'only accounts from college.example'))
     await personIn(await enter(person('me@college.example'), code))
   })
 

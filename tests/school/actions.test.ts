@@ -207,10 +207,10 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
           await act(decision(two, { bonus: 1 })),
         ]
         expect(await refusal(undoing(earlier))).toMatch(
-          new RegExp(`^409 .* the ${name} on 1 Jan 2027, 00:00 UTC has changed`),
+          new RegExp(`^409 .* the ${name} on 1 Jan 2027, 00:00 UTC later changed`),
         )
         for (const effect of [later, earlier, unrelated]) await act(undoing(effect))
-        expect(await refusal(undoing(earlier))).toContain('undone already')
+        expect(await refusal(undoing(earlier))).toContain('already been undone')
       }
       expect((await state()).tables).toEqual(before.tables)
       expect((await history()).filter((entry) => entry.action?.isUndone)).toHaveLength(9)
@@ -241,7 +241,7 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
       const [move, to] = await moveTo(made)
       const moved = await act(move)
       await addGraded(test, to, one)
-      expect(await refusal(undoing(moved))).toMatch(/^409 One has worked .* Move them back/)
+      expect(await refusal(undoing(moved))).toMatch(/^409 One now has work .* Move them back/)
     })
 
     it('[SC148] takes back a reopening only until the candidate continues, and archives no running sitting', async () => {
@@ -258,7 +258,7 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
       await expect(sat.goOn()).rejects.toThrow(/^409/)
       const reopened = await sat.reopen(5)
       await sat.goOn()
-      await expect(undo(reopened)).rejects.toThrow(/^409.*has changed again since/)
+      await expect(undo(reopened)).rejects.toThrow(/^409.*the same data has changed since/)
     })
 
     it('[SC148] takes back neither an attempt that has been used, nor the time of a running sitting', async () => {
@@ -310,7 +310,7 @@ describe.for(['embedded', 'server'] as const)('with the %s database', (database)
       expect(await refusal(undoing(theirs))).toMatch(/^409 This class is archived/)
       await act(undoing(archived))
       await test.school.db.updateTable('actions').set({ migration: '000' }).where('id', '=', theirs.action).execute()
-      expect(await refusal(undoing(theirs))).toMatch(/^409 .*upgraded/)
+      expect(await refusal(undoing(theirs))).toMatch(/^409 .*predates an upgrade/)
     })
 
     it('[SC150] leaves no news for a learner who has looked in between, nor a regrade’s notice', async () => {

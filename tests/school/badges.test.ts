@@ -122,7 +122,7 @@ it('[SC29] a revoked badge blocks new ones, in any class, until its instructor a
   await test.json(instructor, 'POST', `${path}/badges/${badge.id}/replacement`)
   expect(await ask(learner, path)).toBe(204)
   expect((await verify(await tokenOf((await held(learner))[0]!))).problems).toEqual([])
-  expect((await verify(token)).problems).toEqual(['Its issuer has revoked it: Copied work.'])
+  expect((await verify(token)).problems).toEqual(['The issuer has revoked this badge: Copied work.'])
 })
 
 it(
@@ -146,7 +146,7 @@ it(
     onTestFinished(() => files.remove())
     expect(await faultline(files.dir, 'verify', 'badge.jwt', '--issuer', 'issuer.json')).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('It was issued at an earlier address of moved.example.'),
+      stdout: expect.stringContaining('The badge was issued from a previous address of moved.example.'),
     })
     const inPage = /id="settings">(.*?)<\/script>/.exec(await (await atNew('verify.html')).text())![1]!
     const { issuer } = JSON.parse(inPage) as { issuer: TrustedIssuer }
@@ -162,6 +162,6 @@ it(
       readToken(token)!.kid,
       expect.arrayContaining([readToken(token)!.index]),
     ])
-    expect((await verify(token)).problems).toEqual(['Its issuer has revoked it: Copied work.'])
+    expect((await verify(token)).problems).toEqual(['The issuer has revoked this badge: Copied work.'])
   },
 )

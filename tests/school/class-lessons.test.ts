@@ -185,7 +185,7 @@ describe('a lesson that an instructor adds', () => {
       learners: [{ lessons: [{ before: { points: 2, pointsMax: 5 }, after: { points: 4, pointsMax: 10 } }] }],
       outdated: 1,
     })
-    expect(change.sentences).toContain('Results stay as they are until an instructor regrades it (1 submission).')
+    expect(change.sentences).toContain('Results do not change until an instructor regrades (1 submission).')
     expect(await standingIn(own)).toMatchObject({ points: 2, pointsMax: 5 })
     test.time += 60_000
     expect(await publish(theirs, correction)).toEqual({ ...change, edition: 2, action: expect.any(String) })
@@ -359,7 +359,7 @@ it('[SC105] a lesson of the course is corrected for one class, and a typo change
   const correction = await proved(own, { ...folder, files }, edition)
   expect([correction.state, problemsOf(correction)]).toEqual(['proved', ''])
   expect(await publish(own, correction, { isPreview: true })).toMatchObject({
-    sentences: ['Its checks, its points and learners’ work stay as they are.'],
+    sentences: ['The lesson’s checks and points, and learners’ work, are unchanged.'],
     learners: [],
     outdated: 0,
   })
@@ -404,7 +404,7 @@ describe('what a school refuses', () => {
     const own = await smallClass(test)
     const failed = await proved(own, folder)
     expect([failed.state, problemsOf(failed)]).toEqual(['failed', expect.stringMatching(problem)])
-    await expect(publish(own, failed)).rejects.toThrow(/^409 .*has not proved/)
+    await expect(publish(own, failed)).rejects.toThrow(/^409 .*has not passed the school’s tests/)
   })
 
   it('[SC107] checks that take too long', async () => {
@@ -425,7 +425,9 @@ describe('what a school refuses', () => {
 
   it('[SC107] a folder beyond the limits, too many uploads, and a proof that keeps being interrupted', async () => {
     const own = await smallClass(test)
-    await expect(upload(own, helloFolder({ 'start/a.csv': 'x'.repeat(5e6) }))).rejects.toThrow(/^422 .*may have 5 MB/)
+    await expect(upload(own, helloFolder({ 'start/a.csv': 'x'.repeat(5e6) }))).rejects.toThrow(
+      /^422 .*the limit is 5 MB/,
+    )
     await expect(upload(own, helloFolder({ 'start/a.csv': 'x'.repeat(LIMITS.upload) }))).rejects.toThrow(/^413/)
     for (let i = 1; i < LIMITS.uploads; i++) await upload(own, helloFolder({}, {}, `own/${i}`))
     const { id } = await upload(own, helloFolder())

@@ -74,8 +74,8 @@ it(
     const change = await plan()
     expect(formatCourseChange(change)).toBe(`The course has changed:
   ${LESSON}
-    Its checks have changed.
-    Results stay as they are until an instructor regrades it (1 submission).
+    The checks have changed.
+    Results do not change until an instructor regrades (1 submission).
 
 No grade changes.`)
     await applyChange(test.school, change)
@@ -146,8 +146,8 @@ it(
 
     expect((await upgradeFromFirstRelease()).split('\n')).toEqual([
       'This version of Faultline corrects 3 grades:',
-      `  A class, Earlier maximum, ${LESSON}: from 11 of 11 to 14 of 14. The lesson had several maxima.`,
-      `  A class, Last minute, ${LESSON}: from 0 of 14 to 14 of 14. A deadline includes its minute, and late days follow the clocks.`,
+      `  A class, Earlier maximum, ${LESSON}: from 11 of 11 to 14 of 14. The lesson’s maximum points were inconsistent.`,
+      `  A class, Last minute, ${LESSON}: from 0 of 14 to 14 of 14. A deadline now includes its whole minute, and late days allow for daylight saving time.`,
       `  A class, Short extension, ${LESSON}: from 0 of 14 to 14 of 14. An extension had shortened the deadline.`,
     ])
     expect(await upgrade()).toBe('')
@@ -190,7 +190,9 @@ it('[SC61] the upgrade from 0.1 names a lesson that has submissions, but is not 
   const { id, instructor, learner, path: inClass } = await smallClass(test)
   const submission = await addGraded(test, id, learner)
   await test.school.db.updateTable('submissions').set({ lesson: 'part/gone' }).where('id', '=', submission).execute()
-  const text = 'The course does not have it, so no gradebook shows its 1 submission.'
-  expect(await upgradeFromFirstRelease()).toContain(`part/gone: ${text} If it was renamed, start the school with`)
+  const text = 'The course does not have this lesson, so no gradebook shows its 1 submission.'
+  expect(await upgradeFromFirstRelease()).toContain(
+    `part/gone: ${text} If the lesson was renamed, start the school with`,
+  )
   expect(await test.json(instructor, 'GET', `${inClass}/history`)).toContainEqual(expect.objectContaining({ text }))
 })

@@ -191,7 +191,7 @@ for (const database of ['embedded', 'server'] as const)
         expect([await answer(0, proved(1), phone), await answer(0, proved(1), phone)]).toEqual(['204 ', '204 '])
         expect(await answer(0, SKIP, phone)).toContain('Answers are final')
         expect((await own(phone)).present).toMatchObject({ number: 1, prediction: null })
-        expect((await listed(who)).sittings[0]!.flags).toEqual(['It moved to another device once.'])
+        expect((await listed(who)).sittings[0]!.flags).toEqual(['The sitting moved to another device once.'])
       })
 
       it(
@@ -283,7 +283,7 @@ for (const database of ['embedded', 'server'] as const)
         await answer(2, SKIP)
         await mark(who)
         expect(await standing(who)).toMatchObject({ points: 2, attempts: 1 })
-        expect(await reopen()).toContain('Every challenge has its answer')
+        expect(await reopen()).toContain('Every challenge already has a final answer')
       })
 
       it('[DF20] counts as a lesson does: in the gradebook, weighted, by hand, and with another attempt', async () => {

@@ -181,7 +181,7 @@ it('[SC37] the grader gives each task its share of the extra time, but takes no 
   const { files } = (await sat.submissions())[0]!
   expect(await grader.grade(test.school.course.lessons.get(EXAM)!, files, '', ATTEMPT)).toMatchObject({
     isUngraded: true,
-    problem: expect.stringContaining('extra time (5 min) that nothing confirms') as string,
+    problem: expect.stringContaining('5 min of extra time, which is unconfirmed') as string,
   })
 })
 
@@ -212,7 +212,7 @@ it('[SC37] [SC39] `faultline grade` takes extra time from the school’s table, 
   const [result] = JSON.parse(read('out/results.json')).results
   expect(result).toMatchObject({ points, attempts: [{}] })
   expect(await replayEvidence(read(`out/evidence/${result.evidence}.json`), dir)).toMatchObject({ repeated: true })
-  expect(await gradeWith('4')).toMatchObject({ code: 1, stderr: expect.stringContaining('that nothing confirms') })
+  expect(await gradeWith('4')).toMatchObject({ code: 1, stderr: expect.stringContaining('which is unconfirmed') })
   expect(await gradeWith('five')).toMatchObject({ code: 2, stderr: expect.stringContaining('own.csv:2: "five"') })
 }, 300_000)
 

@@ -108,13 +108,13 @@ it('[SC33] takes actions once and in order, and refuses those that do not fit th
   await tell(60, { commands })
   await tell(25, { commands: commands.slice(0, 2) })
   expect(await refusal(61, { from: 4, commands: [crash(61)] })).toMatch(/^422.*missing/)
-  expect(await refusal(61, { from: 3, commands: [crash(50)] })).toMatch(/^422.*dated before/)
-  expect(await refusal(61, { from: 3, commands: [crash(61), crash(60)] })).toMatch(/^422.*dated before/)
-  expect(await refusal(61, { from: 3, commands: [crash(70)] })).toMatch(/^422.*dated after/)
+  expect(await refusal(61, { from: 3, commands: [crash(50)] })).toMatch(/^422.*out of order/)
+  expect(await refusal(61, { from: 3, commands: [crash(61), crash(60)] })).toMatch(/^422.*out of order/)
+  expect(await refusal(61, { from: 3, commands: [crash(70)] })).toMatch(/^422.*in the future/)
   expect(await refusal(61, { from: 3, commands: [crash(61, 'outside')] })).toMatch(/^422.*not part of your platform/)
   expect(await refusal(61, { from: 2, commands: [crash(61)] })).toMatch(/^422.*differ/)
   expect(await take('first')).toMatchObject({ commands, isSameDevice: true })
-  expect(await flags()).toEqual(['The school refused actions 6 times.'])
+  expect(await flags()).toEqual(['The school rejected actions 6 times.'])
 })
 
 it('[SC33] [SC36] takes actions from a time offline and flags them, but not those before a skip', async () => {
@@ -135,7 +135,7 @@ it('[SC33] [SC36] lets the page roll back its last change of code, three times',
   for (const at of [7, 8, 9]) await tell(at, { from: 1, commands: [deploy(at)] })
   expect(await refusal(10, { from: 1 })).toMatch(/^422.*only 3/)
   expect((await take('first')).commands).toEqual([deploy(1), deploy(9)])
-  expect(await flags()).toContain('The page rolled back 3 changes of code.')
+  expect(await flags()).toContain('The page rolled back 3 code changes.')
 })
 
 it('[SC33] [SC36] listens to the device that took the sitting up last', async () => {
@@ -155,7 +155,7 @@ it('[SC33] [SC36] listens to the device that took the sitting up last', async ()
   expect(await take('second')).toMatchObject(moved)
   expect(await refusal(40, { from: 1, commands: [crash(35)] })).toMatch(/^409.*another device/)
   await tell(31, { device: 'second', from: 1 })
-  expect(await flags()).toEqual(['It moved to another device once.'])
+  expect(await flags()).toEqual(['The sitting moved to another device once.'])
 })
 
 it('[SC34] assembles the file itself, once, even while the candidate’s queue is full', async () => {
@@ -338,7 +338,7 @@ it('[SC39] an expired sitting goes on where it stopped, with the stated time fro
   await expect(reopen(4)).rejects.toThrow(/409.*still running/)
   pass(3600)
   await expect(goOn()).rejects.toThrow(/409.*Ask your instructor/)
-  await expect(reopen(4, ' ')).rejects.toThrow(/422.*Say why/)
+  await expect(reopen(4, ' ')).rejects.toThrow(/422.*Give a reason/)
   await sat.decide(who, { extraMinutes: 30 })
   await reopen(4)
   const archive = await test.send(instructor, 'PUT', `${path}/archive`, { isArchived: true })

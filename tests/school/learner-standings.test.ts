@@ -59,10 +59,10 @@ it('[SC15] [SC78] late work is told its price beforehand, and its grade is expla
   )
   await addGraded(test, id, learner, { points: 10 })
   expect(explainGrade(await standing())).toMatch(
-    /^The submission that counts was handed in on .*, 2 days late, and earned 10 of 11 points. The penalty of 2 points leaves 8.$/,
+    /^The submission that counts was handed in on .*, 2 days late, and earned 10 of 11 points. The late penalty of 2 points leaves 8.$/,
   )
-  expect(explainGrade({ ...(await standing()), extraMinutes: 30 })).toContain('brought forward by any extra time')
-  expect(warningText(await standing())).toMatch(/It cannot lower your grade. This is your last attempt.$/)
+  expect(explainGrade({ ...(await standing()), extraMinutes: 30 })).toContain('extra time has been subtracted')
+  expect(warningText(await standing())).toMatch(/Handing in again cannot lower your grade. This is your last attempt.$/)
 
   await decide({ late: false })
   expect(warningText(await standing())).toBe('This is your last attempt.')

@@ -112,7 +112,7 @@ it('[SC132] names a draft that is too large, or that could not be sent', async (
   const large = await office.create('Large', 'x'.repeat(LESSON_DRAFT_LIMITS.draft))
   await office.write(id, 'second')
   await office.sync()
-  expect(office.said()).toContain('The draft “Large” is only in this browser. A draft can have up to 8 MiB.')
+  expect(office.said()).toContain('The draft “Large” is only in this browser. A draft can be at most 8 MiB.')
   expect([await office.listUnsaved(), await home.synced()]).toEqual([['Large'], { Ghosts: 'second' }])
   await office.write(large, 'small')
   office.network.isDown = true

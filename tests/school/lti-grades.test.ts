@@ -175,7 +175,7 @@ async function describeScores(database: 'embedded' | 'server'): Promise<void> {
     expect(await news()).toEqual([])
     const { counts, problem } = await columnOf(learner.path)
     expect(counts).toMatchObject({ differs: 1, sent: 0 })
-    expect(problem).toMatch(/^Learner One: The platform has cut .* “Unlimited grades”/)
+    expect(problem).toMatch(/^Learner One: The platform has capped .* “Unlimited grades”/)
     expect(await attentionOf(learner.path)).toContain('scores')
 
     platform.readsResults = false

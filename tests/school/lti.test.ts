@@ -135,7 +135,7 @@ it('[SC100] [SC108] a class’s own lesson is chosen, opened and graded there an
 
 it('[SC40] [SC44] a platform can have two sites, and an audience of its own', async () => {
   const [second, instructor] = ['https://college.example', as('Instructor', `${ROLE}Instructor`)]
-  await expect(offer(instructor, second)).rejects.toThrow('can add it to the registration')
+  await expect(offer(instructor, second)).rejects.toThrow('can add that address to the registration')
   expect((await register({ site: `${platform.site} http://college.example` })).status).toBe(422)
   await register({ site: `${second} ${platform.site}`, audience: 'https://tokens.example' })
   expect((await offer(instructor, second)).lessons).toHaveLength(2)
@@ -401,7 +401,7 @@ it('[SC84] a refusal names the learner and the way out, and ends when they leave
   await decide(learner, { points: 2 })
   const [job] = await work()
   expect((await columnOf(learner.path)).problem).toMatch(
-    /^Learner Five \(S5\): \S+ responded with 400\. Check there that they are enrolled/,
+    /^Learner Five \(S5\): \S+ responded with 400\. Check on the platform that the learner is enrolled/,
   )
   expect(await attentionOf(learner.path)).toContain('scores')
 

@@ -150,7 +150,7 @@ describe.skipIf(whyNoPostgres())('on a server (needs PostgreSQL)', () => {
       await sql`select`.execute(db)
     })
     await expect(interrupted).rejects.toThrow()
-    expect(logged).toContain('has fallen silent')
+    expect(logged).toContain('stopped responding, perhaps after a failover')
     const [id, earlier] = [randomUUID(), turns]
     await expect.poll(() => school.handIn(id), SLOWLY).toBe(200)
     await expect.poll(() => school.resultOf(id), SLOWLY).toMatchObject({ isUngraded: false })

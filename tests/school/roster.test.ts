@@ -99,7 +99,7 @@ it('[SC178] grading.yaml ignores a name that a learner has chosen, until an inst
   await accept(two, await invite())
   expect(await standing(two)).toMatchObject(NOTHING)
   const { attention } = await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)
-  expect(JSON.stringify(attention)).toContain('a learner has chosen that name')
+  expect(JSON.stringify(attention)).toContain('a learner chose that name')
   await set(`/members/${two.id}`, { name: 'Learner Two', entry: null, confirmsName: true })
   await accept(namesake, await invite())
   expect([await standing(two), await standing(namesake)]).toMatchObject([THEIRS, NOTHING])

@@ -81,7 +81,7 @@ it('[SC50] [SC51] [SC57] [SC59] a school has its folder to itself, and survives 
 
 it('[SC8] a dry run says what another course would do, and changes nothing', async () => {
   const mistyped = faultline('serve . --data nowhere --dry-run')
-  expect([await mistyped.ended, mistyped.output]).toEqual([2, expect.stringContaining('nowhere holds no school')])
+  expect([await mistyped.ended, mistyped.output]).toEqual([2, expect.stringContaining('nowhere contains no school')])
   expect(fs.existsSync(at('nowhere'))).toBe(false)
 
   const made = await addClass(await cloneDatabase(at('tried/database')), 1)
@@ -91,7 +91,7 @@ it('[SC8] a dry run says what another course would do, and changes nothing', asy
   await expect.poll(() => resultAt(origin), SLOWLY).toMatchObject(GRADED)
   await served.stop()
   for (const [flags, said] of [
-    ['--withheld other ', 'Its checks have changed'],
+    ['--withheld other ', 'The checks have changed'],
     ['', 'Nothing has changed'],
   ] as const) {
     const tried = faultline(`serve . --data tried ${flags}--dry-run`)
@@ -101,7 +101,10 @@ it('[SC8] a dry run says what another course would do, and changes nothing', asy
 
 it('[SC50] says how to name the course if a folder has none', async () => {
   const refused = faultline('serve other --data unused --port 0')
-  expect([await refused.ended, refused.output]).toEqual([2, expect.stringContaining('in it: faultline serve COURSE.')])
+  expect([await refused.ended, refused.output]).toEqual([
+    2,
+    expect.stringContaining('contains lessons/: faultline serve COURSE.'),
+  ])
 })
 
 it.skipIf(whyNoPostgres())('[SC52] [SC53] only the server’s course is graded (needs PostgreSQL)', async () => {
@@ -119,7 +122,7 @@ it.skipIf(whyNoPostgres())('[SC52] [SC53] only the server’s course is graded (
   const otherWorker = faultline('worker . --withheld other --jobs 1', url)
   const otherServer = faultline('serve . --withheld other --data two --port 0 --jobs 0', url)
   await otherWorker.says(/grades nothing until they match/)
-  await otherServer.says(/uses this database/)
+  await otherServer.says(/is using this database/)
   expect(await resultAt(origin)).toBeNull()
 
   await server.stop()
@@ -162,7 +165,9 @@ it('[SC61] only the first start of a school of release 0.1 names the lessons tha
   for (const isFirst of [true, false]) {
     const server = faultline('serve . --data old --port 0 --jobs 1')
     await server.origin()
-    expect(server.output.includes('The course does not have it, so no gradebook shows'), server.output).toBe(isFirst)
+    expect(server.output.includes('The course does not have this lesson, so no gradebook shows'), server.output).toBe(
+      isFirst,
+    )
     expect(await server.stop()).toBe(0)
   }
 })

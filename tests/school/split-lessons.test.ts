@@ -54,15 +54,15 @@ it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later o
   }
   fs.rmSync(path.join(test.school.course.folder, 'lessons', FIRST, 'mutants'), { recursive: true })
   const report = await restart()
-  expect(report).toContain(`It is new: the second half of ${FIRST}.`)
+  expect(report).toContain(`This new lesson is the second half of ${FIRST}.`)
   expect(report.match(/\w+, \S+: from no grade .*?\./g)).toEqual([
     'Learner, 01-part/02-hello: from no grade to 3 of 3.',
   ])
-  expect(report).toMatch(/Learner, \S+02-hello: .* counts for it too. The late penalty does not carry over/)
+  expect(report).toMatch(/Learner, \S+02-hello: .* counts here too. The late penalty does not carry over/)
   expect(report).toMatch(
     /Ill, \S+02-hello: from excused to no grade. The excuse in \S+01-hello, .* does not carry over/,
   )
-  expect(report).toMatch(/Oral, \S+02-hello: from 2 of 2 to no grade. The grade by hand in/)
+  expect(report).toMatch(/Oral, \S+02-hello: from 2 of 2 to no grade. The override in/)
   expect(await restart()).toBe('')
   // If the same start upgrades a school of release 0.1, the copied submissions are not among its errors.
   await test.school.db.insertInto('pending_upgrades').values({ name: 'from-0.1' }).execute()

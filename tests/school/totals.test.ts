@@ -76,7 +76,7 @@ it('[SC110] a lesson without a deadline counts for everybody once it opens, so s
 it('[SC115] says that lessons which seem never to have been assigned count as 0', async () => {
   const { id, path, instructor, learner } = await classWithRules({ [LESSON]: { due: test.time + DAY }, [SECOND]: {} })
   const attention = async () => (await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention
-  expect(await attention()).toMatchObject([{ kind: 'no-deadline', text: expect.stringContaining('0 in every total') }])
+  expect(await attention()).toMatchObject([{ kind: 'no-deadline', text: expect.stringContaining('0 in totals') }])
   await addGraded(test, id, learner, { lesson: SECOND })
   expect(await attention()).toEqual([])
 })

@@ -12,5 +12,5 @@ it('[D9] a school warns of a lesson that course.yaml does not name', async () =>
   onTestFinished(() => write.mockRestore())
   const { lessons } = await readSchoolCourse(folder)
   expect([...lessons.keys()]).toEqual(['01-part/01-hello'])
-  expect(write.mock.calls.join()).toMatch(/course\.yaml:2.*your lesson 01-part\/02-hello is in none of the parts/)
+  expect(write.mock.calls.join()).toMatch(/course\.yaml:2.*your lesson 01-part\/02-hello is not in any part/)
 })

@@ -38,7 +38,7 @@ it('[SC137] lists every grade and total that changes, with its cause, before it 
   const upgrade = (await plan())!
   expect(formatUpgrade(upgrade).split('\n')).toEqual([
     'This version of Faultline changes 2 grades:',
-    `  A class, Edited, ${LESSON}: from 0 of 11 to no grade. It is in doubt, because the work loses points, and changes files that do not count.`,
+    `  A class, Edited, ${LESSON}: from 0 of 11 to no grade. The grade is in doubt, because the work lost points, and it changes files that are not graded.`,
     `  A class, Self-named, ${LESSON}: from 7 of 11 to no grade. grading.yaml no longer matches a name that a learner has chosen.`,
     'This version of Faultline changes 4 totals:',
     '  A class, Edited, total: from 19 of 30 to 19 of 19. Work that is in doubt is left out.',

@@ -47,7 +47,10 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
 
   const correction = { folder: withLocked('api/Dockerfile'), basedOn: 1 }
   expect(await publish(await as<Upload>('POST', '/uploads', correction))).toMatchObject({
-    sentences: expect.arrayContaining([`Learners’ edits now count in ${CLIENT}.`, 'It now locks api/Dockerfile.']),
+    sentences: expect.arrayContaining([
+      `Learners’ edits now count in ${CLIENT}.`,
+      'The lesson now locks api/Dockerfile.',
+    ]),
     learners: [],
     outdated: 1,
   })

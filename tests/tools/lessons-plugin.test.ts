@@ -31,7 +31,7 @@ async function load(
 
 it('builds no page of lessons with problems', async () => {
   await expect(load('build', '\0virtual:lessons')).rejects.toThrow(
-    'lessons/01-part/02-hello/lesson.md:5: minuts: `minuts` is not a key here',
+    'lessons/01-part/02-hello/lesson.md:5: minuts: `minuts` is not a valid key here',
   )
 })
 

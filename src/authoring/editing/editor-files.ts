@@ -91,7 +91,7 @@ export function explainRejectedEdits(draft: Files, focus: Focus, ground: BaseLay
     focus.name,
   )
     ? ''
-    : `This wrong solution no longer fits the solution. Correct its ${MUTANT_DIFF}, or delete that file and make the mistake again.`
+    : `This mutant no longer applies to the solution. Fix its ${MUTANT_DIFF}, or delete that file and make the mistake again.`
 }
 
 /** [AU5] Turns edits of a view into edits of the draft. Each goes into the layer in view. */

@@ -36,7 +36,7 @@ export function renameInDraft(
   const [ownFrom, ownTo] = [from, to].map(
     (path) => toLessonPath(path, focus) ?? toLessonPath(`${path}/`, focus)?.slice(0, -1),
   )
-  if (from === 'lesson.md' || ownFrom === '') return `The lesson needs ${from} under this name.`
+  if (from === 'lesson.md' || ownFrom === '') return `${from} is required, so it cannot be renamed.`
   if ((ownFrom === undefined) !== (ownTo === undefined))
     return 'A file cannot move between the services and the lesson’s own files. Duplicate it there instead.'
   if (ownFrom !== undefined) return move(draft, (path) => ['', path], { from: ownFrom, to: ownTo! })

@@ -47,6 +47,6 @@ export function uncollectedChecks(draft: Files): SourceProblem[] {
     const isImported = files.some(([, other]) => other.includes(`from ${module} import`))
     if (at < 0 || /^test_|_test$/.test(module) || isImported) return []
     const [line, help] = [text.slice(0, at).split('\n').length, `Rename it to test_${module}.py.`]
-    return { file, line, key: '', message: 'pytest runs no check of a file with this name', help }
+    return { file, line, key: '', message: 'pytest does not collect checks from a file with this name', help }
   })
 }

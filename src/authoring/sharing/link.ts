@@ -30,6 +30,6 @@ export function readLessonLink(text: string): LessonFolder {
   try {
     return lessonFolderSchema.parse(JSON.parse(json))
   } catch {
-    throw new LinkError('This link cannot be read: it does not hold a whole lesson.', AGAIN)
+    throw new LinkError('This link cannot be read: it does not contain a complete lesson.', AGAIN)
   }
 }

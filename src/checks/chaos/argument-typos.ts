@@ -69,7 +69,7 @@ export function validateArgument(name: string, value: unknown): [message: string
   if (name === 'times' && !(Number.isInteger(number) && (number as number) >= 1 && (number as number) <= MAX_TIMES))
     return [
       `"times" must be a whole number from 1 to ${MAX_TIMES}, not ${JSON.stringify(value)}`,
-      'For example times: 20',
+      'For example: times: 20',
     ]
   if (name === 'kind' && !KINDS.has(String(value)))
     return [`there are no events of the kind ${JSON.stringify(value)}`, `The kinds are ${[...KINDS].join(', ')}.`]

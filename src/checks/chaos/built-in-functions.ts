@@ -43,7 +43,7 @@ const kubectl: LabFunction = {
     const { words, error } = splitWords(text(given, 'command'))
     if (error !== '') throw new ActivityFailed(`the kubectl command cannot be read: ${error}`)
     const { code, stdout, stderr } = await lab.kubectl(words[0] === 'kubectl' ? words.slice(1) : words)
-    if (code !== 0) throw new ActivityFailed(code === null ? 'kubectl has not ended' : stderr.trim())
+    if (code !== 0) throw new ActivityFailed(code === null ? 'kubectl has not finished' : stderr.trim())
     return stdout.replace(/\n$/, '')
   },
 }

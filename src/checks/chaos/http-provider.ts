@@ -1,4 +1,5 @@
 import { isRecord } from '../../lib/is-record.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import type { Provider } from './experiment.ts'
 import { ActivityFailed } from './built-in-functions.ts'
 import type { ChaosAnswer, ChaosLab, ChaosRequest } from './lab-port.ts'
@@ -20,7 +21,7 @@ export async function runHttpProvider(lab: ChaosLab, provider: Http): Promise<un
   return {
     status: answer.status,
     headers: Object.fromEntries(answer.headers),
-    body: type === 'application/json' ? jsonOr(answer.text) : answer.text,
+    body: type === 'application/json' ? parseJson(answer.text, answer.text) : answer.text,
   }
 }
 
@@ -64,13 +65,5 @@ function redirected(request: ChaosRequest, status: number, url: string): ChaosRe
     method: isGet ? 'GET' : request.method,
     body: '',
     headers: request.headers.filter(([name]) => name.toLowerCase() !== 'content-type'),
-  }
-}
-
-function jsonOr(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return text
   }
 }

@@ -1,4 +1,5 @@
 import { isRecord } from '../../lib/is-record.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 
 /** Compares, formats and sends values as Python does, because the verdict of an experiment depends on it. */
 
@@ -67,16 +68,8 @@ export function convertEnvValue(value: unknown, type: unknown): unknown {
     case 'bool':
       return typeof value === 'boolean' ? value : !['false', '0', 'no'].includes(text.toLowerCase())
     case 'json':
-      return typeof value === 'string' && value !== '' ? jsonIn(value) : value
+      return typeof value === 'string' && value !== '' ? parseJson(value) : value
     default:
       return undefined
-  }
-}
-
-function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown
-  } catch {
-    return undefined
   }
 }

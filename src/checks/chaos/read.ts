@@ -12,9 +12,9 @@ import { validateTolerance } from './tolerance.ts'
 
 /** Keys that have no effect in a lab. They are ignored with a note. */
 const IGNORED: Record<string, string> = {
-  controls: 'controls are extension code, which is never loaded here',
-  secrets: 'secrets are not read: a lab has none',
-  extensions: 'extensions are not read',
+  controls: 'controls are ignored, because a lab does not load extension code',
+  secrets: 'secrets are ignored, because a lab has none',
+  extensions: 'extensions are ignored',
 }
 
 /**
@@ -30,7 +30,7 @@ export function readExperiment(
   const { value, problems } = source
   if (problems.length > 0) return { experiment: null, problems }
   if (!isRecord(value)) {
-    source.wrong([], 'an experiment is a map', 'It begins with title, steady-state-hypothesis, method and rollbacks.')
+    source.wrong([], 'an experiment must be a map', 'Its keys: title, steady-state-hypothesis, method and rollbacks.')
     return { experiment: null, problems }
   }
   const reader = new Reader(source, services, value)
@@ -97,7 +97,7 @@ class Reader {
         if (value['type'] !== 'env' || value['default'] === undefined) {
           this.#source.wrong(
             ['configuration', name],
-            `${name} comes from ${value['type'] === 'env' ? 'the environment, which is not read here' : `"${value['type']}", which is not supported`}`,
+            `${name} comes from ${value['type'] === 'env' ? 'the environment, which a lab does not read' : `"${value['type']}", which is not supported`}`,
             'Write its value, or give it a default: {type: env, key: X, default: 5}.',
           )
         }
@@ -132,12 +132,12 @@ class Reader {
     const hypothesis = this.#raw['steady-state-hypothesis']
     if (hypothesis === undefined || hypothesis === null) return null
     if (!isRecord(hypothesis)) {
-      this.#source.wrong(path, 'the hypothesis is a map', 'It has a title and probes.')
+      this.#source.wrong(path, 'the hypothesis must be a map', 'Give it a title and probes.')
       return null
     }
     this.#spelled(path, hypothesis, 'hypothesis')
     if (typeof hypothesis['title'] !== 'string')
-      this.#source.wrong([...path, 'title'], '`title` is missing', 'Say what holds in the steady state.')
+      this.#source.wrong([...path, 'title'], '`title` is missing', 'Say what is true while the system is healthy.')
     const probes = this.#activities([...path, 'probes'], hypothesis['probes'])
     probes.forEach((probe, i) => {
       const wrong = validateTolerance(
@@ -154,7 +154,7 @@ class Reader {
   #toleranceProbe(path: Path, raw: unknown): void {
     const provider = this.#provider(path, raw)
     if (provider?.type === 'http')
-      this.#source.wrong(path, 'a tolerance calls a function, not a URL', 'Use a python provider of faultline.probes.')
+      this.#source.wrong(path, 'a tolerance cannot call a URL', 'Use a python provider of faultline.probes.')
   }
 
   #activities(path: Path, list: unknown): Activity[] {
@@ -163,7 +163,7 @@ class Reader {
       this.#source.wrong(
         path,
         `\`${path.at(-1)}\` must be a list of activities`,
-        'Each begins with - type: probe, or - type: action.',
+        'Begin each with `- type: probe` or `- type: action`.',
       )
       return []
     }
@@ -172,7 +172,7 @@ class Reader {
 
   #activity(path: Path, raw: unknown): Activity | null {
     if (!isRecord(raw)) {
-      this.#source.wrong(path, 'an activity is a map', 'It has type, name and provider.')
+      this.#source.wrong(path, 'an activity must be a map', 'Give it a type, a name and a provider.')
       return null
     }
     if (typeof raw['ref'] === 'string') return this.#referenced(path, raw['ref'])
@@ -181,7 +181,7 @@ class Reader {
     if (type !== 'probe' && type !== 'action')
       this.#source.wrong(
         [...path, 'type'],
-        `an activity is a probe or an action, not ${JSON.stringify(type ?? null)}`,
+        `an activity must be a probe or an action, not ${JSON.stringify(type ?? null)}`,
         'Write type: probe, or type: action.',
       )
     if (typeof name !== 'string' || name === '')
@@ -190,7 +190,7 @@ class Reader {
     if (typeof background !== 'boolean')
       this.#source.wrong(
         [...path, 'background'],
-        'background is true or false',
+        '`background` must be true or false',
         'If it is true, later activities do not wait for this one.',
       )
     if (raw['controls'] !== undefined) this.#notes.push(IGNORED['controls']!)
@@ -241,7 +241,7 @@ class Reader {
     if (isSeconds(seconds)) return seconds
     this.#source.wrong(
       path,
-      `a pause is a number of seconds from 0 to ${MAX_SECONDS}`,
+      `a pause must be a number of seconds from 0 to ${MAX_SECONDS}`,
       'For example pauses: {after: 2.5}',
     )
     return 0
@@ -255,8 +255,8 @@ class Reader {
       this.#source.wrong(
         type === undefined ? path : [...path, 'type'],
         type === 'process'
-          ? 'an experiment cannot run programs on this machine'
-          : 'a provider is of type http or python',
+          ? 'an experiment cannot run programs on this computer'
+          : "a provider's type must be http or python",
         help,
       )
       return null
@@ -271,7 +271,7 @@ class Reader {
       this.#source.wrong(
         [...path, 'url'],
         `\`url\` must be a URL, not ${JSON.stringify(url ?? null)}`,
-        'Use the URL that a service would: http://orders:8001/orders',
+        'Use the URL that another service would use: http://orders:8001/orders',
       )
       return null
     }

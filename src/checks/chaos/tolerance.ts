@@ -1,5 +1,6 @@
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJsonPath, selectJsonPath, type Step } from '../../lib/jsonpath.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import { compilePythonRegex } from './python-regex.ts'
 import { isEqual, parsePythonNumber } from './python-values.ts'
 
@@ -49,7 +50,7 @@ function matchesPattern(tolerance: Record<string, unknown>, value: unknown): boo
   if (typeof text === 'string') return compilePythonRegex(String(tolerance['pattern'])).test(text)
   const what = tolerance['target'] === 'body' ? 'the body is JSON' : 'the value is not a string'
   throw new CannotTell(
-    `a regex searches strings, but ${what}. Write {type: jsonpath, ${tolerance['target'] === undefined ? '' : `target: ${String(tolerance['target'])}, `}path: "$.status", expect: ok}.`,
+    `a regex can only search a string, but ${what}. Write {type: jsonpath, ${tolerance['target'] === undefined ? '' : `target: ${String(tolerance['target'])}, `}path: "$.status", expect: ok}.`,
   )
 }
 
@@ -70,11 +71,7 @@ function matchesPath(tolerance: Record<string, unknown>, value: unknown): boolea
 
 function asJson(value: unknown): unknown {
   if (typeof value !== 'string') return value
-  try {
-    return JSON.parse(value)
-  } catch {
-    return value
-  }
+  return parseJson(value, value)
 }
 
 /** Explains what is wrong with a tolerance, and how to correct it; null if it is valid. */
@@ -89,20 +86,20 @@ export function validateTolerance(
     ]
   if (typeof tolerance === 'number' && !Number.isInteger(tolerance))
     return [
-      `a tolerance is a whole number, not ${tolerance}`,
+      `a numeric tolerance must be a whole number, not ${tolerance}`,
       `Write a range: {type: range, range: [${tolerance}, ${tolerance}]}.`,
     ]
   if (['number', 'string', 'boolean'].includes(typeof tolerance) || Array.isArray(tolerance)) return null
   if (!isRecord(tolerance))
     return [
-      'a tolerance is needed',
+      'this probe needs a `tolerance`: its expected result',
       'Write a status such as 200, a string, true, a pair [0, 10], or {type: regex, pattern: ...}.',
     ]
   const { type, pattern, path, range } = tolerance
   if (type === 'probe')
     return isRecord(tolerance['provider'])
       ? null
-      : ['a probe as tolerance needs a provider', 'It is called with the argument `value`.']
+      : ['a probe used as a tolerance needs a provider', 'The provider is called with the argument `value`.']
   if (type === 'regex')
     return isPattern(pattern)
       ? null
@@ -110,13 +107,13 @@ export function validateTolerance(
   if (type === 'jsonpath')
     return typeof path === 'string' && parsePath(path)
       ? null
-      : ['`path` is not a supported JSONPath', 'Names, [0], [*] and .. are: $.orders[*].id']
+      : ['`path` is not a supported JSONPath', 'Use names, [0], [*] and .., as in $.orders[*].id']
   if (type === 'range')
     return Array.isArray(range) && range.length === 2 && range.every((n) => typeof n === 'number')
       ? null
       : ['`range` must be two numbers', 'For example {type: range, range: [0, 0.5]}.']
   return [
-    `a tolerance of type ${JSON.stringify(type ?? null)} is not known`,
+    `there is no tolerance type ${JSON.stringify(type ?? null)}`,
     'The types are regex, jsonpath, range and probe.',
   ]
 }

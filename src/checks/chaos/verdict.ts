@@ -40,7 +40,7 @@ function sawOf({ status, output, exception, activity }: Run): string {
       exception
         ?.at(-1)
         ?.trim()
-        .replace(/^[\w.]+: /, '') ?? 'it had no result'
+        .replace(/^[\w.]+: /, '') ?? 'the probe returned no result'
     const noResponse = /^failed to connect to \S+: (.*)$/.exec(reason)?.[1]
     return noResponse === undefined ? `failed: ${reason}` : `got no response: ${noResponse}`
   }

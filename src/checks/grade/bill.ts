@@ -6,7 +6,7 @@ import type { LabWorld } from './advance-time.ts'
 /** What a month of the lab's functions costs if it goes like the time since `since`. */
 export function billSince(world: LabWorld, lab: Lab, { since }: RequestOf<'bill'>): Bill {
   if (!lab.services.some((service) => service.function))
-    throw new CheckMistake('lab.bill() is for labs with serverless functions, and this lab has none')
+    throw new CheckMistake('lab.bill() needs serverless functions, but this lab has none')
   if (since >= world.now)
     throw new CheckMistake(
       'lab.bill() needs some time to pass: call it after lab.load(...) or lab.sleep(...), with a `since` in the past',

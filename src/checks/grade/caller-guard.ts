@@ -29,12 +29,12 @@ export class CallerGuard {
     if (BOOKKEEPING.has(request.op)) return serve()
     if (!CALLS.has(request.op))
       throw new CheckMistake(
-        'in a defence, tests see only what callers see: use requests, faults, lab.sleep(), lab.restart() and lab.wait_ready()',
+        'these tests see only what callers see: use requests, faults, lab.sleep(), lab.restart() and lab.wait_ready()',
       )
     if (request.op === 'arm' && !isTrafficFault(request.spec.type))
-      throw new CheckMistake('in a defence, tests can inject only faults of the network, of HTTP and of brokers')
+      throw new CheckMistake('these tests can inject only network, HTTP and broker faults')
     if (++this.#calls > this.#limit)
-      throw new CheckMistake(`in a defence, a test can call the lab ${this.#limit} times: keep the calls that matter`)
+      throw new CheckMistake(`each of these tests can call the lab only ${this.#limit} times: remove some calls`)
     const answer = await serve()
     // These quote the service's log.
     return 'problem' in answer && answer.problem ? { ...answer, problem: 'a service did not start', log: [] } : answer

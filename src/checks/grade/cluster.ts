@@ -57,7 +57,7 @@ export class ClusterControl {
     let settledAt: number | null = null
     const problem = (): string => {
       const last = results.at(-1)
-      if (last?.code === null) return `kubectl ${last.args.join(' ')} has not ended`
+      if (last?.code === null) return `kubectl ${last.args.join(' ')} has not finished`
       const { workload, reason } = world.unsettled?.() ?? {}
       return workload === undefined ? '' : `${workload}: ${reason}`
     }
@@ -74,7 +74,7 @@ export class ClusterControl {
     const responses = await requests.sendWhile(request, goesOn)
     const isSettled = settledAt !== null
     const seconds = ((settledAt ?? world.now) - start) / SECOND
-    return { results, responses, seconds, problem: isSettled ? '' : problem() || 'the cluster settled too late' }
+    return { results, responses, seconds, problem: isSettled ? '' : problem() || 'the cluster took too long to settle' }
   }
 
   #start(args: string[], files: Files): KubectlResult {

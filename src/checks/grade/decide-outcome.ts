@@ -17,7 +17,7 @@ export function decideOutcome({ outcome, message }: Outcome, log: readonly LabEv
 /** [G87] The result of a check whose assertions have held, although the lab could not finish one of them. */
 export const leaveUndecided = (reason: string): Outcome & Pick<CheckResult, 'hint'> => ({
   outcome: 'undecided',
-  message: `The lab could not decide this check: ${reason}.`,
+  message: `The lab could not tell whether this check passes: ${reason}.`,
   hint: '',
 })
 

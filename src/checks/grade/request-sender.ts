@@ -133,7 +133,7 @@ export class RequestSender {
   #refuseTooMuch(): void {
     if (this.#size <= LIMITS.answers) return
     throw new CheckMistake(
-      `the responses to one call exceed ${LIMITS.answers / 1e6} million characters, which is more than a check can keep: send fewer requests at once, or request shorter responses`,
+      `the responses to one call exceed ${LIMITS.answers / 1e6} million characters, which is more than a check can store: send fewer requests at once, or request shorter responses`,
     )
   }
 

@@ -452,12 +452,12 @@ class Session {
   /** Why there is no verdict, or '' if there is one. */
   #errorOf({ code, detail }: { code: number; detail: string }): string {
     if (this.#broken !== '') return this.#broken
-    if (this.#check !== null) return this.#lost(this.#check, detail || `it ended with code ${code}`)
+    if (this.#check !== null) return this.#lost(this.#check, detail || `it exited with code ${code}`)
     // Python also ends with 1 if it crashes before pytest has begun.
     if (this.#hasCollected && (code === 0 || code === TESTS_FAILED)) return ''
     if (code === NOTHING_COLLECTED) return this.#nothingCollected()
     const tail = this.#output.trimEnd().split('\n').slice(-OUTPUT_LINES).join('\n')
-    return `pytest ended with code ${code}${detail ? ` (${detail})` : ''}${tail ? `:\n${tail}` : ''}`
+    return `pytest exited with code ${code}${detail ? ` (${detail})` : ''}${tail ? `:\n${tail}` : ''}`
   }
 
   #lost({ id, seed }: Check, why: string): string {

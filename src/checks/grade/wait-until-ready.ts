@@ -1,5 +1,6 @@
 import type { Unsettled } from '../../contract/cluster.ts'
-import { getCopyRules, toCopySource } from '../../contract/container.ts'
+import { getCopyRules } from '../../contract/container.ts'
+import { toCopySource } from '../../contract/copy-sources.ts'
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { StartFailure } from '../../contract/grade.ts'
 import type { Lab, LabService } from '../../contract/lab.ts'
@@ -92,7 +93,7 @@ export function describeStartCrash(world: GradeWorld, lab: Lab, name: string): N
   const exits = exitsOf(world, name)
   const exit = exits.at(-1)
   const place = placeOf(world, lab, name)
-  const ended = `it ended with code ${exit?.code ?? world.process(name)!.exitCode}`
+  const ended = `it exited with code ${exit?.code ?? world.process(name)!.exitCode}`
   // After restarts, the log has the same traceback many times.
   const lastAttempt = world.log.events.slice((exits.at(-2)?.seq ?? -1) + 1, exit && exit.seq + 1)
   const detail = exit?.detail ? `: ${exit.detail}` : lastWords(collectProcessOutput(lastAttempt, [name]))
@@ -107,7 +108,7 @@ function lastWords(log: string): string {
     .map((one) => one.replace(/^ERROR: +/, '').trim())
     .findLast((one) => one !== '' && !one.startsWith('Application startup failed'))
   if (line === undefined) return ''
-  return `, after it printed: ${line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}\u2026` : line}`
+  return `, after printing: ${line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}\u2026` : line}`
 }
 
 /** Whether a process waits for its restart, or has just had one. */

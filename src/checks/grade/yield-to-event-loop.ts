@@ -1,3 +1,5 @@
+import { nextTask } from '../../lib/next-task.ts'
+
 /** Milliseconds of work between two rounds of the event loop. */
 const SLICE = 50
 
@@ -20,13 +22,5 @@ export function yieldRegularly(realNow: () => number): () => Promise<void> {
  */
 function nextRound(): Promise<void> {
   const { setImmediate } = globalThis as { setImmediate?: (go: () => void) => void }
-  if (setImmediate) return new Promise(setImmediate)
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel()
-    port1.onmessage = () => {
-      port1.close()
-      resolve()
-    }
-    port2.postMessage(null)
-  })
+  return setImmediate ? new Promise(setImmediate) : nextTask()
 }

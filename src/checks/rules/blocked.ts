@@ -56,7 +56,7 @@ export const blocked: Rule = {
         ? `while it waits for ${getFaultedLink(run.trial).to}`
         : `for ${Math.round((block.t - block.since) / MS)} ms`
     return {
-      title: `${formatRequestLabel(sent)} blocks the event loop ${how}, so ${service} can serve nobody else`,
+      title: `${formatRequestLabel(sent)} blocks the event loop ${how}, so ${service} cannot serve other requests`,
       fix: 'blocking',
       event: block,
       request,

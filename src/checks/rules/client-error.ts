@@ -33,7 +33,7 @@ export const clientError: Rule = {
     if (!usual || !succeeded(usual)) return null
     const { from, to } = getFaultedLink(run.trial)
     return {
-      title: `${formatRequestLabel(sent)} blames the client with status ${status} when ${to} is unavailable`,
+      title: `${formatRequestLabel(sent)} returns the client error ${status} when ${to} is unavailable`,
       fix: 'client-error',
       event: sent.outcome!,
       request,

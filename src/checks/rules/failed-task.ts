@@ -30,7 +30,7 @@ export function judgeTasks(run: Run): RuleViolation | null {
   if (!failed) return null
   const { job, worker, type } = failed
   return {
-    title: `${formatRequestLabel(sent)} is accepted, but ${job.name} raises ${type} in ${worker} although nothing is down`,
+    title: `${formatRequestLabel(sent)} is accepted, but ${job.name} raises ${type} in ${worker} even though all services are up`,
     fix: 'failed-task',
     event: job.delivery,
     write,

@@ -22,13 +22,13 @@ export const FIX_ADVICE = {
   swallowed: fix('outbox', 'Report the failure to the client, or store the work and retry it until it succeeds.'),
   'late-commit': fix(
     'postgres',
-    'Commit before you respond. FastAPI runs background tasks, and what follows a dependency’s yield, after the response.',
+    'Commit before you respond. FastAPI runs background tasks, and the code after a dependency’s yield, after the response.',
   ),
   'two-steps': fix(
     'outbox',
     'Make both changes in one transaction. If one is a message or a call, store it in an outbox, and send it from there.',
   ),
-  'in-memory': fix('database', 'Store it in a database, or in a file on a volume, before you respond.'),
+  'in-memory': fix('database', 'Store the data in a database, or in a file on a volume, before you respond.'),
   celery: fix(
     'queues',
     'Set task_acks_late and task_reject_on_worker_lost, and make sure that the task is safe to run twice.',
@@ -40,17 +40,17 @@ export const FIX_ADVICE = {
   timeout: fix('timeouts', 'Give the call a timeout.'),
   blocking: fix('loop', 'Await an asynchronous client, or declare the handler with def so that it runs in a thread.'),
   'stale-pool': fix('locks', 'Test a pooled connection before you use it. In SQLAlchemy, set pool_pre_ping=True.'),
-  reconnect: fix('retries', 'Connect again when the connection is lost, with a pause between attempts.'),
-  exit: fix('retries', 'Catch the error and connect again, or give the service a restart policy.'),
+  reconnect: fix('retries', 'Reconnect when the connection is lost, with a pause between attempts.'),
+  exit: fix('retries', 'Catch the error and reconnect, or give the service a restart policy.'),
   'clean-up': fix('outbox', 'After an error, roll back, release any lock, and keep background loops running.'),
-  race: fix('locks', 'Make the check and the write one step, with a lock or a constraint whose error you handle.'),
+  race: fix('locks', 'Make the check and the write atomic: use a lock, or a constraint whose error you handle.'),
   exception: fix('errors', 'Check for this case, and respond with a 4xx status that says what is wrong.'),
-  error: fix('errors', 'Correct the line that fails. If the request is at fault, respond with a 4xx status instead.'),
+  error: fix('errors', 'Fix the line that fails. If the request is invalid, respond with a 4xx status instead.'),
   'failed-task': fix(
     'outbox',
-    'Correct the line that fails. If it looks for a new row, send the task only after the commit.',
+    'Fix the line that fails. If the task reads a new row, send the task only after the commit.',
   ),
-  outage: fix('client', 'This is no bug in itself, but 503 would tell clients that a retry may help.'),
+  outage: fix('client', 'This is not a bug in itself, but 503 would tell clients that a retry may help.'),
 } satisfies Record<string, Pick<Finding, 'advice' | 'lesson'>>
 
 export type FixAdviceId = keyof typeof FIX_ADVICE

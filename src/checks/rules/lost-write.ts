@@ -120,10 +120,10 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const accepted = `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)}`
   const isCutLater = run.from + run.trial.faults.at(-1)!.at > sent.outcome!.t
   const [fix, what] = isCrash
-    ? (['in-memory', `, but what it wrote is lost when ${to} is killed and restarted`] as const)
+    ? (['in-memory', `, but its data is lost when ${to} is killed and restarted`] as const)
     : isCutLater
-      ? (['late-commit', ` before its commit, so what it wrote is lost if ${to} then becomes unavailable`] as const)
-      : (['swallowed', ` while ${to} is unavailable, but what it wrote is lost`] as const)
+      ? (['late-commit', ` before its commit, so its data is lost if ${to} then becomes unavailable`] as const)
+      : (['swallowed', ` while ${to} is unavailable, but its data is lost`] as const)
   return {
     title: accepted + what,
     fix,

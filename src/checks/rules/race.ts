@@ -39,7 +39,7 @@ export const race: Rule = {
     const control = await runner.run(oneAfterTheOther(run.trial, both[0]))
     const inOrder = pairOf(control.sent)
     if (!inOrder || !succeeded(inOrder[0])) return null
-    const label = `Two requests ${formatRequestLabel(both[0])} at once`
+    const label = `Two concurrent ${formatRequestLabel(both[0])} requests`
     const second = getResponseStatus(inOrder[1])
     const common = {
       fix: 'race',
@@ -51,7 +51,7 @@ export const race: Rule = {
     if (failed && second > 0 && second < 500 && findPrintedException(run, request) !== null)
       return {
         ...common,
-        title: `${label} end in status 500, although they get ${getResponseStatus(inOrder[0])} and ${second} one after the other`,
+        title: `${label} cause status 500, although they get ${getResponseStatus(inOrder[0])} and ${second} when sent one at a time`,
         event: failed.outcome!,
         clue: { request, line: 'traceback' },
         assertions: ['assert all(one.status != 500 for one in responses), responses'],
@@ -66,14 +66,14 @@ export const race: Rule = {
     )
       return {
         ...common,
-        title: `${label} both succeed, although the second gets ${second} if it comes later`,
+        title: `${label} both succeed, although the second gets ${second} when they are sent one at a time`,
         assertions: ['assert sum(one.ok for one in responses) <= 1, responses'],
       }
     const field = succeeded(inOrder[1]) ? lostUpdate(both, inOrder) : undefined
     if (field === undefined) return null
     return {
       ...common,
-      title: `${label} both get the same ${field}, although they get different ones one after the other`,
+      title: `${label} both get the same ${field}, although the values differ when they are sent one at a time`,
       assertions: [
         `first, second = (one.json()[${quotePython(field)}] for one in responses)`,
         'assert first != second, "an update was lost"',

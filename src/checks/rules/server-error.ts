@@ -48,7 +48,7 @@ export function describeServerError(run: Run): RuleViolation {
   const [sent, before] = [run.sent[request]!, run.sent[request - 1]]
   const isRepeat = before !== undefined && succeeded(before) && formatRequestLabel(before) === formatRequestLabel(sent)
   return {
-    title: `${formatRequestLabel(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
+    title: `${formatRequestLabel(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'even though all services are up'}`,
     fix: isRepeat ? 'exception' : 'error',
     event: sent.outcome!,
     request,

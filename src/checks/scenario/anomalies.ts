@@ -91,14 +91,14 @@ function onDeliver(
       note(
         reading,
         'non-monotonic',
-        `${event.to} read ${place} at ${last.offset} and then at ${offset} again`,
+        `${event.to} read ${place} at offset ${last.offset} and then went back to ${offset}`,
         event.seq,
       )
     else if (between.length > 0)
       note(
         reading,
         'skip',
-        `${event.to} went from ${last.offset} to ${offset} in ${place}, past ${between.length} messages`,
+        `${event.to} jumped from offset ${last.offset} to ${offset} in ${place}, skipping ${between.length} messages`,
         event.seq,
       )
   }

@@ -102,7 +102,7 @@ function ended(events: LabEvent[], lab: Lab, world: World): Violation[] {
       {
         rule: 'ended',
         subject: isPod ? world.process(event.process)!.service : event.process,
-        message: `${event.process} ended with code ${event.code}: ${event.detail}`,
+        message: `${event.process} exited with code ${event.code}: ${event.detail}`,
         seq: event.seq,
       },
     ]
@@ -162,7 +162,7 @@ function down(world: World, baseline: Baseline | null): Violation[] {
     .map((name): Violation => ({
       rule: 'down',
       subject: name,
-      message: `${name} has not recovered, long after the last fault`,
+      message: `${name} has still not recovered, long after the last fault was cleared`,
       seq: null,
     }))
 }
@@ -181,7 +181,7 @@ function unrecovered({ after }: ScenarioResult, baseline: Baseline | null): Viol
       return {
         rule: 'recovery',
         subject,
-        message: `${subject} ${how} long after the last fault`,
+        message: `${subject} ${how} long after the last fault was cleared`,
         seq: sent.outcome?.seq ?? null,
       }
     })

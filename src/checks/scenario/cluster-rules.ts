@@ -19,7 +19,7 @@ export async function letSettle(world: World, length: Ns): Promise<void> {
 export function findUnsettledWorkload(world: World): Violation[] {
   const { workload, reason } = world.unsettled() ?? {}
   if (workload === undefined) return []
-  return [{ rule: 'down', subject: workload, message: `${workload} has not settled in the end: ${reason}`, seq: null }]
+  return [{ rule: 'down', subject: workload, message: `${workload} is unstable at the end: ${reason}`, seq: null }]
 }
 
 export function findFailedCommands(events: readonly LabEvent[]): Violation[] {

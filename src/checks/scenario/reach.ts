@@ -79,6 +79,9 @@ function whyFailed(sent: SentRequest, world: World, causeIn: CauseFinder | undef
   return `${short(cause.exception)}${cause.place ? ` (${cause.place})` : ''}`
 }
 
+/** The cause of the violation below. */
+export const NOTHING_SUCCEEDS = 'stopped: requests'
+
 /** [E21] Faults tell nothing about requests that fail anyway. `played` is a run without faults. */
 export function nothingSucceeded(
   { during, after }: ScenarioResult,

@@ -39,14 +39,12 @@ const scenarioSchema = z.strictObject({
   before: z
     .array(request)
     .optional()
-    .describe(
-      'A list of SERVICE COMMAND that run before the program of the service, such as - orders alembic upgrade head',
-    ),
+    .describe('A list of SERVICE COMMAND to run before the service starts, such as - orders alembic upgrade head'),
   setup: z
     .array(request)
     .optional()
     .describe(
-      'Requests sent one after the other before anything is tried, such as - POST http://orders:8001/orders {"item": 1}',
+      'Requests to send in order before the search begins, such as - POST http://orders:8001/orders {"item": 1}',
     ),
   headers: z
     .record(z.string(), z.union([z.string(), z.number()]))
@@ -59,7 +57,7 @@ const scenarioSchema = z.strictObject({
   invariants: z
     .array(
       z.strictObject({
-        name: z.string().min(1).describe('What must hold, in words'),
+        name: z.string().min(1).describe('A description of what must be true'),
         request: request.describe('METHOD URL [BODY]: the request that tests it'),
         status: z.int().min(100).max(599).default(200).describe('The expected status, 200 by default'),
         json: z.unknown().optional().describe('The whole body, as YAML'),
@@ -82,7 +80,7 @@ const swarmSchema = scenarioSchema.extend({
   general: z
     .boolean()
     .optional()
-    .describe('Whether to aim faults and judge by the rules for any system, as without this file: true or false'),
+    .describe('Whether to add targeted faults and the general rules, as without this file: true or false'),
   for: duration.optional().describe('How long faults are injected for, such as 10s'),
 })
 export type ScenarioFile = 'swarm.yaml' | 'explore.yaml'
@@ -136,7 +134,7 @@ export function parseScenario(
     try {
       return [parseHeader(`${key}: ${value}`, `"${key}"`)]
     } catch (error) {
-      wrong(['headers', key], getErrorMessage(error), 'A name has no spaces, and a value has one line.')
+      wrong(['headers', key], getErrorMessage(error), 'Use a name without spaces, and a value on one line.')
       return []
     }
   })

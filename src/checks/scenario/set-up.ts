@@ -17,7 +17,7 @@ export function withSetUp(
       return now
     }
     if (lab.cluster)
-      return wrong('this does not work in a cluster', 'Write the command as an init container, or as a Job.')
+      return wrong('this is not supported in a cluster', 'Write the command as an init container, or as a Job.')
     try {
       return runBefore(now, text, files)
     } catch (error) {

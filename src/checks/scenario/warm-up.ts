@@ -26,5 +26,5 @@ export function describeFirstFailure(world: World, processes: string[]): string 
   if (!exit) return null
   const printed = own.findLast((event) => event.kind === 'stderr')?.text ?? ''
   const detail = exit.detail || printed.trim().split('\n').at(-1)
-  return `${name} did not start: it ended with code ${exit.code}${detail ? `: ${detail}` : ''}`
+  return `${name} did not start: it exited with code ${exit.code}${detail ? `: ${detail}` : ''}`
 }

@@ -35,8 +35,7 @@ export function parseRequest(text: string, what: string): WrittenRequest {
   if (/^-H\s/.test(rest)) throw new Error(`${what}: put the header in quotes: -H "Authorization: Bearer abc"`)
   const { body, at } = splitMoment(rest)
   const moment = /^@\S*$|\s(@\d[\w.]*)$/.exec(body)
-  if (moment)
-    throw new Error(`${what}: "${moment[1] ?? moment[0]}" is not a moment of virtual time; write @2s, @500ms or @1h30m`)
+  if (moment) throw new Error(`${what}: "${moment[1] ?? moment[0]}" is not a valid time; write @2s, @500ms or @1h30m`)
   if (/^\s*[[{]/.test(body) && !headers.some(([name]) => name.toLowerCase() === 'content-type'))
     headers.push(['content-type', 'application/json'])
   return {
@@ -56,7 +55,7 @@ function splitMoment(rest: string): { body: string; at: string | null } {
 
 export function parseMoment(text: string, what: string): Ns {
   const ms = durationMs(text)
-  if (ms === null) throw new Error(`${what}: "${text}" is not a moment of virtual time; write 2s or 500ms`)
+  if (ms === null) throw new Error(`${what}: "${text}" is not a valid time; write 2s or 500ms`)
   if (ms > MAX_MS) throw new Error(`${what}: "${text}" ${IS_TOO_LONG}`)
   return Math.round(ms * 1e6)
 }

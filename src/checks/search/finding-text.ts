@@ -53,7 +53,7 @@ export function faultInWords(fault: Injected): string {
   if (fault.kind === 'crash') return `${fault.process} crashed and was restarted after ${time}`
   const { spec } = fault.command
   if (spec.type === 'clock_jump' && spec.offset >= DAY)
-    return `The clock on ${fault.command.scope.to} was set ${Math.round(spec.offset / DAY)} days ahead, so that every time limit had passed`
+    return `The clock on ${fault.command.scope.to} was set ${Math.round(spec.offset / DAY)} days ahead, so that every time limit expired`
   const { from = 'every service', to = 'every service', toxicity = 1 } = fault.command.scope
   return `${effectOf(fault.command.spec, from, to)} for ${time}${toxicity < 1 ? ', on some connections' : ''}`
 }

@@ -11,7 +11,13 @@ import type { PlannedRequest, Scenario } from '../scenario/scenario.ts'
 import { sendSetUp, listSetUpRequests } from '../scenario/set-up-requests.ts'
 import { removeParts, shrinkEach } from './shrink.ts'
 import { findViolations, recordBaseline, findUnhandledErrors, type Baseline } from '../scenario/baseline.ts'
-import { createEndpointNamer, nothingSucceeded, computeReach, type CauseFinder } from '../scenario/reach.ts'
+import {
+  createEndpointNamer,
+  NOTHING_SUCCEEDS,
+  nothingSucceeded,
+  computeReach,
+  type CauseFinder,
+} from '../scenario/reach.ts'
 import { warmUp } from '../scenario/warm-up.ts'
 import { setUp } from '../scenario/workload.ts'
 
@@ -105,10 +111,11 @@ export class Swarm {
     if (booted.problem !== null) return notStarted(seed, booted).broken
     await this.#putBack(booted)
     const { scenario } = this.#deps
-    return this.#judge(
-      booted,
-      await play(booted.world, scenario, toRealisticCommands(injected, scenario.length), requests),
-    )
+    const played = await play(booted.world, scenario, toRealisticCommands(injected, scenario.length), requests)
+    const broken = this.#judge(booted, played)
+    // That a few requests all fail is a violation only if the scenario's other requests fail too.
+    const isHopeless = booted.baselineViolations.some((one) => getViolationSignature(one) === NOTHING_SUCCEEDS)
+    return isHopeless && broken.length === 0 ? nothingSucceeded(played, booted.world, this.#deps.causeIn) : broken
   }
 
   /** The world of a seed, put back to the moment at which its lab was ready. The lab must have started. */
@@ -223,7 +230,7 @@ export class Swarm {
     booted.world = world
     booted.ready = null
     // Trials on a lab that lacks a service would all seem to pass.
-    if (problem !== null && booted.problem === null) throw new Error(`the lab started once, but not again: ${problem}`)
+    if (problem !== null && booted.problem === null) throw new Error(`the lab failed to start again: ${problem}`)
   }
 }
 

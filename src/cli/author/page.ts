@@ -34,7 +34,7 @@ export function authorPage(index: string): string {
 <meta http-equiv="Content-Security-Policy" content="default-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self' data:; script-src ${allowed}">
 <title>Author</title><script>${THEME}</script>${sheets.join('')}${colours}<style>${STYLE}</style></head>
 <body><main id="side"><h1 id="title"></h1><p id="standing" role="status">Starting\u2026</p><div id="verdicts"></div></main>
-<iframe id="lesson" title="The lesson, as learners have it"></iframe>
+<iframe id="lesson" title="The lesson, as learners see it"></iframe>
 <script type="module">${script}</script></body></html>
 `
 }

@@ -39,7 +39,7 @@ export class AuthorServer {
   readonly answer = (request: IncomingMessage, response: ServerResponse): boolean => {
     const name = decodeURIComponent((request.url ?? '').split('?')[0]!.slice(1)) || 'index.html'
     if (!isOwnHostName(request))
-      response.writeHead(403, { 'content-type': 'text/plain' }).end('This server answers to localhost only.\n')
+      response.writeHead(403, { 'content-type': 'text/plain' }).end('This server only accepts requests to localhost.\n')
     else if (name === 'author/changes') this.#listen(response)
     else if (name === 'author')
       send(

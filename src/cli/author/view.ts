@@ -73,7 +73,7 @@ function variantItem(variant: VariantView, open: ReadonlySet<string>): HTMLEleme
 }
 
 function standing({ isChecking, broken, variants, ran }: AuthorState): string {
-  if (isChecking) return `Checking\u2026 ${ran > 0 ? `${ran} results so far` : ''}`
+  if (isChecking) return `Checking\u2026 ${ran > 0 ? `${ran} ${ran === 1 ? 'check' : 'checks'} run so far` : ''}`
   const wrong = variants.filter(({ ok }) => !ok).length
   const words =
     broken.length > 0
@@ -81,7 +81,7 @@ function standing({ isChecking, broken, variants, ran }: AuthorState): string {
       : wrong > 0
         ? `${wrong} of ${variants.length} not as expected`
         : 'Everything as expected'
-  return `${words}. ${ran === 0 ? 'The last change affected no check.' : `The last change affected ${ran} ${ran === 1 ? 'result' : 'results'}.`}`
+  return `${words}. ${ran === 0 ? 'No check had to run again.' : `${ran} ${ran === 1 ? 'check was' : 'checks were'} run after the last change.`}`
 }
 
 const list = (title: string, items: HTMLElement[]): Child =>
@@ -98,7 +98,7 @@ function show(state: AuthorState): void {
         state.broken.map((text) => element('pre', { class: 'problem' }, text)),
       ),
       list(
-        'What a learner with the starter reads',
+        'What a learner sees with the starter code',
         state.reads.map(({ title, message, hint }) =>
           element(
             'div',
@@ -138,5 +138,5 @@ changes.onmessage = ({ data }) => {
   showPage(state)
 }
 changes.onerror = () => {
-  byId('standing').textContent = 'faultline author has ended. Start it again, and this page goes on.'
+  byId('standing').textContent = 'faultline author has stopped. Restart it, and this page will reconnect.'
 }

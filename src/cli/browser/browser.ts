@@ -69,7 +69,7 @@ export class BrowserSandboxes {
               JSON.stringify(next[1]),
             )
             .catch((error: Error) => {
-              throw new Error(`the browser could not play a run: ${error.message.split('\n')[0]}`)
+              throw new Error(`the browser could not replay a run: ${error.message.split('\n')[0]}`)
             })
           tell(next[0], playedSchema.parse(JSON.parse(text)) as BrowserReplayResult)
         }
@@ -88,7 +88,7 @@ function programOf(name: BrowserName): string {
   if (found !== null) return found
   throw new UsageError(
     name === 'chromium'
-      ? '--in chromium: none was found. Install one (Debian: sudo apt install chromium), or name it: CHROMIUM_PATH=/path/to/chromium'
-      : '--in firefox: none was found. Install one (Debian: sudo apt install firefox-esr), or name it: FIREFOX_PATH=/path/to/firefox',
+      ? '--in chromium: Chromium was not found. Install it (Debian: sudo apt install chromium), or set CHROMIUM_PATH=/path/to/chromium'
+      : '--in firefox: Firefox was not found. Install it (Debian: sudo apt install firefox-esr), or set FIREFOX_PATH=/path/to/firefox',
   )
 }

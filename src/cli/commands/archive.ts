@@ -17,13 +17,13 @@ export interface ArchiveCommand {
 export async function archiveCommand(paths: string[], options: ArchiveCommand): Promise<number> {
   const { course, folders } = foldersToArchive(paths)
   const message = options.message?.trim()
-  if (message === '') throw new UsageError('--message is empty. Give a sentence that tells instructors what changes.')
+  if (message === '') throw new UsageError('--message is empty. Write a sentence that tells instructors what changed.')
   if (message !== undefined && !isNumbered(course))
-    throw new UsageError('--message is for the built-in lessons, whose editions instructors choose. Leave it out.')
+    throw new UsageError('--message only applies to built-in lessons. Leave it out for lessons of your own.')
   const updates = await planUpdates(course, { folders, message })
   if (updates.length === 0) {
-    printLine('Everything is archived already.')
-    if (message !== undefined && folders?.length !== 1) printLine('To reword a message, name its folder alone.')
+    printLine('Everything is already archived.')
+    if (message !== undefined && folders?.length !== 1) printLine('To reword a message, pass only its folder.')
     return OK
   }
   if (options.check) {
@@ -42,11 +42,11 @@ export async function archiveCommand(paths: string[], options: ArchiveCommand): 
 }
 
 const FIRST_TIME =
-  'A new archive begins with the lesson as it is now. If learners have had an earlier version that was never ' +
-  'archived, check that out, and run this command on it too.'
+  'A new archive begins with the lesson as it is now. If learners have used an earlier version that was never ' +
+  'archived, check out that version and run this command on it too.'
 
 function sayUpdate(course: Course, update: Update): void {
   printLine(`${formatUpdateFolder(course, update)}  ${dim(path.basename(update.file))}`)
-  for (const file of update.moved) printLine(dim(`  Moved its editions here from ${shownPath(file)}.`))
+  for (const file of update.moved) printLine(dim(`  Moved the archived versions to this file from ${shownPath(file)}.`))
   for (const note of update.notes) printLine(`  Instructors will read: ${note}`)
 }

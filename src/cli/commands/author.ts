@@ -34,7 +34,7 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
   const place = findLesson(given)
   if (place === null)
     throw new UsageError(
-      `${given} is not a lesson: there is no lesson.md in it. ${didYouMean(given)}To begin one: npx faultline new lesson PART "Title"`,
+      `${given} is not a lesson: there is no lesson.md in it. ${didYouMean(given)}To create one: npx faultline new lesson PART "Title"`,
     )
   const dir = place.folder
   const { page, image } = await pageForAnyCourse()
@@ -47,7 +47,7 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
   const running = await serve({ root: [page, path.dirname(image)], port, before: server.answer })
   const address = `${running.url}author`
   printLine(
-    `\n  ${path.basename(path.resolve(dir))} is at ${strong(address)}\n  ${dim('Each save checks what it can have changed. Press Ctrl-C to stop.')}\n`,
+    `\n  ${path.basename(path.resolve(dir))} is at ${strong(address)}\n  ${dim('Saving a file reruns the checks that it may affect. Press Ctrl-C to stop.')}\n`,
   )
   if (browser) openInBrowser(address)
   const change = (): void => void session.change()
@@ -79,6 +79,6 @@ function sayState({ broken, variants, ran }: AuthorState): void {
     printLine(`${mark(false)} ${kind === 'mutant' ? `mutant ${name}` : kind}: ${escapeControlChars(problems[0] ?? '')}`)
   if (broken.length + wrong.length === 0)
     printLine(
-      `${mark(true)} ${plural(variants.length, 'variant')}: everything as expected ${dim(`(${plural(ran, 'result')} new)`)}`,
+      `${mark(true)} ${plural(variants.length, 'variant')}: everything as expected ${dim(`(${plural(ran, 'check')} run)`)}`,
     )
 }

@@ -18,7 +18,8 @@ export async function autogradeCommand(autograder: string, given: string): Promi
     : reportToGitHub(outcome, manifest, submission, path.resolve(autograder, lessonPath(manifest)), printLine)
 }
 
-const NO_SEED = "The seeds in grading.yaml list neither the submitter's email address nor their name."
+const NO_SEED =
+  "The seeds in grading.yaml list neither the submitter's email address nor their name, so their tasks are unknown."
 
 async function outcomeFor(autograder: string, manifest: Manifest, submission: string): Promise<Outcome> {
   const { sittingSeeds, packages } = manifest

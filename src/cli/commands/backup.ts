@@ -16,10 +16,10 @@ const log = createLog(process.stderr)
 
 /** `faultline backup FILE` */
 export async function backupCommand(file: string, { data }: BackupCommand): Promise<number> {
-  if (fs.existsSync(file)) throw new UsageError(`${file} exists already. Choose another name.`)
+  if (fs.existsSync(file)) throw new UsageError(`${file} already exists. Choose another name.`)
   if (data !== undefined && databaseUrl() === undefined && !fs.existsSync(getEmbeddedDatabasePath(data)))
-    throw new UsageError(`${data} holds no school. Name the folder that \`faultline serve\` has as --data.`)
-  const wayOut = 'Stop it first, or use one of the backups that it writes every day.'
+    throw new UsageError(`${data} contains no school. Use the same --data folder as for \`faultline serve\`.`)
+  const wayOut = 'Stop the school first, or use one of its daily backups.'
   await withDatabase(data, wayOut, ({ db }) => writeBackup(db, file))
   process.stdout.write(`The backup is in ${file}. It contains personal data and keys, so keep it safe.\n`)
   return OK
@@ -37,7 +37,7 @@ function placeOf(data: string | undefined): DatabaseLocation {
   const url = databaseUrl()
   if (url !== undefined && data === undefined) return { url }
   if (url === undefined && data !== undefined) return { folder: getEmbeddedDatabasePath(data) }
-  throw new UsageError('name exactly one database: the embedded one with --data, or PostgreSQL in DATABASE_URL.')
+  throw new UsageError('specify exactly one database: the embedded one with --data, or PostgreSQL in DATABASE_URL.')
 }
 
 async function withDatabase(

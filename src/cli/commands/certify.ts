@@ -112,7 +112,7 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
   for (const line of describeNearMisses(learners, achievements, options.pass, ungraded, hasBadge))
     printLine(escapeControlChars(line))
   if (planned.length + unnamed.length + unearned.length === 0)
-    printLine('Nobody has earned a badge yet: it takes every lesson of a part.')
+    printLine('Nobody has earned a badge yet: a badge requires every lesson of a part.')
   if (unnamed.length > 0) warnOnce(escapeControlChars(describeUnnamedLearners(unnamed)))
   for (const text of unearned) warnOnce(escapeControlChars(text))
   return unnamed.length + unearned.length > 0 || planned.some(({ decision }) => decision.action === 'misnamed')
@@ -128,8 +128,8 @@ async function readAchievements(
 ): Promise<OfferedAchievements> {
   const loaded = await loadLessons(openCourse(course).folder)
   const lessons = nameLessonsAsGraded(loaded, lessonEditions)
-  const wayOut = 'Give the folder that has lessons/ in it: --course COURSE.'
-  if (lessons.length === 0) throw new UsageError(`${course} holds no lessons. ${wayOut}`)
+  const wayOut = 'Pass the folder that contains lessons/: --course COURSE.'
+  if (lessons.length === 0) throw new UsageError(`${course} contains no lessons. ${wayOut}`)
   const problems = loaded[0]!.fatal.filter(({ file }) => file.endsWith('course.yaml'))
   if (problems.length > 0) {
     throw new UsageError(
@@ -141,7 +141,7 @@ async function readAchievements(
   if (unknown.length > 0) {
     warnOnce(
       escapeControlChars(
-        `The course in ${course} has no lesson ${unknown.join(', ')}, ` + `so these results earn nothing. ${wayOut}`,
+        `The course in ${course} has no lesson ${unknown.join(', ')}, ` + `so these results earn no badge. ${wayOut}`,
       ),
     )
   }
@@ -161,7 +161,7 @@ function emailOf({ learner, person }: Learner): string | undefined {
   if (email === undefined || /^[^\s@]+@[^\s@]+$/.test(email)) return email
   warnOnce(
     escapeControlChars(
-      `${learner}: "${email}" is not an email address, so their badges get none. Correct it, ` + 'and grade again.',
+      `${learner}: "${email}" is not an email address, so their badges omit it. Correct it, ` + 'and grade again.',
     ),
   )
   return undefined
@@ -176,8 +176,8 @@ function findLearner(learners: readonly Learner[], name: string): Learner {
   throw new UsageError(
     escapeControlChars(
       found.length === 0
-        ? `--reissue: the results have no learner "${name}". Give the name as in results.csv, or the email address.`
-        : `--reissue: "${name}" could be ${found.map(({ learner }) => `"${learner}"`).join(' or ')}. Give one of these.`,
+        ? `--reissue: the results have no learner "${name}". Use the name as in results.csv, or the email address.`
+        : `--reissue: "${name}" could be ${found.map(({ learner }) => `"${learner}"`).join(' or ')}. Use one of these.`,
     ),
   )
 }

@@ -30,7 +30,7 @@ export async function chaosCommand(file: string, dir: string, options: ChaosComm
   const { files, lab } = await readTarget(dir, { cluster: options.cluster })
   const text = await readFile(file).then(decodeText, () => {
     throw new UsageError(
-      `${file}: there is no such file. Give a Chaos Toolkit experiment, YAML or JSON (docs/projects/EXPLORE.md).`,
+      `${file}: there is no such file. Pass a Chaos Toolkit experiment in YAML or JSON (docs/projects/EXPLORE.md).`,
     )
   })
   const { experiment, problems } = readExperiment(text, file, [

@@ -55,7 +55,7 @@ const RESULTS = path.join(userCache(), 'checks')
 
 /** `faultline check`: checks whether lessons may land. */
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
-  if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to see every check: leave out -k.')
+  if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to run every check: leave out -k.')
   const places = (paths.length > 0 ? paths : ['lessons']).flatMap(resolveLessons)
   const withheld = options.withheld === undefined ? undefined : await readWithheldOption(options.withheld, places)
   const pool = new SandboxPool(

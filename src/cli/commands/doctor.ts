@@ -68,7 +68,7 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
   const leftOut = folder.left.map(({ path: file, why }): Finding => ({
     kind: 'difference',
     file,
-    message: `It is left out: ${why}.`,
+    message: `This file is ignored: ${why}.`,
     wayOut: '',
   }))
   const findings = mergeDuplicateFindings(
@@ -116,10 +116,10 @@ function report(
   const [blockers, differences] = [section('blocker', findings, platform), section('difference', findings, platform)]
   if (differences > 0) printLine(`${dim(formatDifferenceAdvice(platform))}\n`)
   if (substitutes.length > 0) {
-    printLine(`${strong('As in every lab')} (docs/projects/FIDELITY.md)\n`)
+    printLine(`${strong('Differences that apply to every lab')} (docs/projects/FIDELITY.md)\n`)
     printLine(`${indent(escapeControlChars(substitutes.join('\n')), '  ')}\n`)
   }
-  if (tried === null) printLine('No service was started, so problems that show only in a run are not listed.')
+  if (tried === null) printLine('No service was started, so problems that only appear at run time are not listed.')
   else if (tried.working.length > 0)
     printLine(`In a trial run of ${duration / 1e9} s, ${escapeControlChars(formatCodeList(tried.working))} worked.`)
   for (const { service, exception } of tried?.exceptions ?? [])

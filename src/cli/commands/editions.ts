@@ -22,7 +22,7 @@ export function editionsCommand(names: string[], { course: dir, diff, adopt }: E
   const course = courseAt(dir)
   const chosen = course.lessons.filter(({ isBuiltIn }) => isBuiltIn).map(({ id }) => id)
   if (chosen.length === 0)
-    throw new UsageError(`${dir} is not a course with built-in lessons. Name the course's folder with --course.`)
+    throw new UsageError(`${dir} is not a course with built-in lessons. Pass the course's folder with --course.`)
   const archive = builtInEditions()
   const asked = names.length > 0 ? names.map((name) => idOf(name, chosen)) : chosen
   const changed = [...new Set(asked)].filter((id) => archive.hasChanged(course.editionOf(id), id))
@@ -39,8 +39,8 @@ export function editionsCommand(names: string[], { course: dir, diff, adopt }: E
   if (adopt && (changed.length > 0 || isBehind)) adoptLatest(course, names.length > 0 ? changed : null, splits)
   else if (changed.length > 0)
     printLine(
-      `The course keeps ${changed.length === 1 ? 'this lesson as it is' : 'these lessons as they are'}. ` +
-        `Add ${diff ? '' : '--diff to see every line, or '}--adopt to take the changes.`,
+      `The course still uses ${changed.length === 1 ? 'its earlier edition' : 'their earlier editions'}. ` +
+        `Add ${diff ? '' : '--diff to see every line, or '}--adopt to accept the changes.`,
     )
   return OK
 }
@@ -58,7 +58,7 @@ function sayChanges(id: string, edition: number, splits: readonly Split[]): void
   for (const change of archive.changesSince(edition, id)) printLine(`  ${change}`)
   for (const { second } of splits.filter(({ first }) => first === id))
     printLine(
-      `  It has been split. --adopt puts its second half, ${BUILT_IN_PREFIX}${shortName(second)}, into the course too.`,
+      `  This lesson was split in two. --adopt adds its second half, ${BUILT_IN_PREFIX}${shortName(second)}, to the course.`,
     )
 }
 
@@ -98,9 +98,9 @@ function adoptLatest(course: Course, chosen: string[] | null, splits: readonly S
   printLine(
     `course.yaml now has edition ${latest} for ${ids === null ? 'all built-in lessons' : plural(ids.length, 'lesson')}.`,
   )
-  if (ids === null && course.settings.editions) printLine('That replaces its list of `editions` for single lessons.')
+  if (ids === null && course.settings.editions) printLine('This replaces its per-lesson `editions`.')
   printLine(
-    `To go back, write the earlier number there again${splits.length > 0 ? ', and remove the second halves' : ''}.`,
+    `To go back, restore the earlier number in course.yaml${splits.length > 0 ? ', and remove the second halves' : ''}.`,
   )
   printLine(
     'Next, build the site again, or restart the school and its workers. From then on, work is graded with the new checks.',

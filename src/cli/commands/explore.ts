@@ -76,20 +76,20 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
     const late = requests.find(({ at }) => at > options.within)
     if (late)
       throw new UsageError(
-        `${formatRequestLine(late.request)} would be sent at ${late.at / 1e9} s, after the search has ended: give it an earlier moment, or set --within to more than ${options.within / 1e9}s`,
+        `${formatRequestLine(late.request)} would be sent at ${late.at / 1e9} s, after the search has ended: send it earlier, or set --within to more than ${options.within / 1e9}s`,
       )
     const { invariants, length, recovery, crash, races, kubectl } = written
     const after = kubectl?.find(({ at }) => at > options.within)
     if (after)
       throw new UsageError(
-        `${kubectlLine(after.args)} would run at ${after.at / 1e9} s, after the search has ended: give it an earlier moment, or a longer --within`,
+        `${kubectlLine(after.args)} would run at ${after.at / 1e9} s, after the search has ended: run it earlier, or increase --within`,
       )
     const setup = listSetUpRequests(written)
     const scenario: Scenario = { requests, invariants, length, recovery, crash, races, kubectl }
     if (!options.json)
       printLine(
         dim(
-          `${plural(requests.length, 'request')} (${source}), ${plural(invariants.length, 'invariant')}; ${options.within / 1e9} virtual s from there; ${plural(options.crashes, 'crash').replace('crashs', 'crashes')}, ${plural(options.reorders, 'reordering')} in one branch`,
+          `${plural(requests.length, 'request')} (${source}), ${plural(invariants.length, 'invariant')}; exploring ${options.within / 1e9} virtual s; at most ${plural(options.crashes, 'crash').replace('crashs', 'crashes')}, ${plural(options.reorders, 'reordering')} per branch`,
         ),
       )
     const found = await exploreAll(target, scenario, setup, options, sandboxes)

@@ -30,7 +30,7 @@ export async function exportCommand(from: string, options: ExportCommand): Promi
   if (options.json) printJson({ out: options.out, files: Object.keys(project).sort() })
   else
     printLine(
-      `${Object.keys(project).length} files in ${options.out}; its ${readmeName(exported.files)} says how to run them.`,
+      `${Object.keys(project).length} files in ${options.out}; its ${readmeName(exported.files)} explains how to run them.`,
     )
   if (exported.isMilestone)
     for (const file of listUnlockedProjects(project))

@@ -63,7 +63,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const left = new Set(work.filter(({ key }) => !grades.has(key)).map(({ key }) => key)).size
   if (left > 0 || (options.shard && !lock.take('exclusive'))) {
     printLine(
-      `${plural(grades.size, 'submission')} graded; ${left} are for the other parts. When all parts are done, run the same command without --shard: it writes the results.`,
+      `${plural(grades.size, 'submission')} graded; ${left} left for the other shards. When all shards are done, run the same command without --shard to write the results.`,
     )
     return OK
   }
@@ -129,7 +129,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   })
 
   const stale = staleGradebooks(out, Object.keys(gradebooks)).map(
-    (file) => `${file} is from an earlier run. Give --gradebook to write it again.`,
+    (file) => `${file} is from an earlier run. Pass --gradebook to update it.`,
   )
   process.stderr.write(withManualPaths(formatGradingSummary({ ...results, notes: [...results.notes, ...stale] })))
   const { standings, ungraded, missing, unused, problems } = results

@@ -16,22 +16,22 @@ import { writeNewFolder } from '../../node/output/new-folder.ts'
 /** `faultline import tutorialkit DIR`: makes a new course, and lists what could not be converted. */
 export async function importTutorialKit(dir: string, { out }: { out: string }): Promise<number> {
   if (!(await isFolder(path.join(dir, TUTORIAL))))
-    throw new UsageError(`${dir} is no TutorialKit course: it has no ${TUTORIAL}. Give the folder in which src/ is.`)
+    throw new UsageError(`${dir} is not a TutorialKit course: it has no ${TUTORIAL}. Pass the folder above src/.`)
   const { files, lessons, lost } = fromTutorialKit(await readCourse(dir))
   if (lessons === 0)
     throw new UsageError(`${path.join(dir, TUTORIAL)} has no lessons: a lesson is a folder with a content.md.`)
   writeNewFolder(out, files)
   const broken = (await loadLessons(out)).filter(({ problems }) => problems.length > 0)
-  sayList('Not carried over:', lost, dir)
+  sayList('Not imported:', lost, dir)
   sayList(
-    'To put right before the page shows these lessons:',
+    'Fix these problems before the page can show the lessons:',
     broken.flatMap(({ lesson, problems }) =>
       problems.map((one) => ({ ...one, file: path.join('lessons', lesson.id, one.file) })),
     ),
     out,
   )
   printLine(
-    `${plural(lessons, 'lesson')} in ${out}, ${lessons - broken.length} of them ready. Their checks compare files with the solution: write better ones.\n\nNext, in ${out}: npx faultline check`,
+    `${plural(lessons, 'lesson')} in ${out}, ${lessons - broken.length} of them ready. Their checks only compare files with the solution, so replace them with checks of behaviour.\n\nNext, in ${out}: npx faultline check`,
   )
   return OK
 }

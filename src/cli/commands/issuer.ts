@@ -67,7 +67,7 @@ function assertNothingIsReplaced(dir: string, pictures: readonly { name: string;
     existsSync(path.join(dir, name)) && !readFileSync(path.join(dir, name)).equals(bytes)
   const taken = published.length > 0 && !published.includes('issuer.json') ? 'public' : pictures.find(isOther)?.name
   if (taken !== undefined)
-    throw new UsageError(`${path.join(dir, taken)} exists already. Name another folder, so that it is not replaced.`)
+    throw new UsageError(`${path.join(dir, taken)} already exists and would be overwritten. Choose another folder.`)
 }
 
 /** `faultline issuer key DIR`: replaces the signing key with a new one. */
@@ -157,7 +157,7 @@ export async function recover(dir: string, folders: string[]): Promise<number> {
   await signAndSave(issuer)
   printLine(
     `The register now has ${plural(withBadges(issuer.register).length, 'badge')}. ` +
-      `Every published revocation stands. ${upload(issuer)}`,
+      `All published revocations still apply. ${upload(issuer)}`,
   )
   for (const id of lost) {
     printLine(
@@ -174,7 +174,7 @@ async function tokensIn(folders: readonly string[]): Promise<Set<string>> {
   const tokens = new Set<string>()
   for (const folder of folders) {
     const names = await readdir(folder, { recursive: true }).catch(() => {
-      throw new UsageError(`${folder} is not a folder. Give the folders that certify has written.`)
+      throw new UsageError(`${folder} is not a folder. Pass the output folders of certify.`)
     })
     for (const name of names.filter((one) => /\.(?:jwt|svg|png)$/i.test(one)).sort()) {
       tokens.add(extractBadgeToken(await readFile(path.join(folder, name))) ?? '')

@@ -25,7 +25,7 @@ export async function kubectlCommand(dir: string, args: string[], { control }: K
   const joined = await attachOver(createWebSocketOpener(address), host.listener).catch(() => null)
   if (!joined)
     throw new UsageError(
-      `no host at port ${control} is running ${dir}. Start it with: npx faultline host ${dir}\nIf it has printed another port, give that with --control.`,
+      `no host at port ${control} is running ${dir}. Start it with: npx faultline host ${dir}\nIf the host printed a different port, pass that port with --control.`,
     )
   try {
     const { lab, files: first } = joined.request
@@ -58,7 +58,7 @@ class Attachment {
   async run({ run }: JoinedRun, args: string[], files: FileEdits): Promise<number> {
     run.send({ type: 'kubectl', id: this.#id, args, ...(Object.keys(files).length > 0 && { files }) })
     const code = await this.#code.promise
-    if (code === null) throw new UsageError('the lab ended before the command did')
+    if (code === null) throw new UsageError('the lab stopped before the command finished')
     return code
   }
 

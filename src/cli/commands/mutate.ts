@@ -51,7 +51,7 @@ export async function mutateCommand(
   if (unreadable.length > 0) throw new UsageError(unreadable.map(formatProblem).join('\n'))
   if (lesson.sitting)
     throw new UsageError(
-      `${dir} is a sitting, which has no solution/ to change. Write wrong repairs in tasks/NAME/wrong: docs/teaching/SITTINGS.md.`,
+      `${dir} is a drill or an exam, so it has no solution/ to mutate. Write wrong repairs in tasks/NAME/wrong: docs/teaching/SITTINGS.md.`,
     )
   const world = await loadWorld(dir)
   const pool = new SandboxPool(jobs, undefined, SANDBOX_MEGABYTES)
@@ -86,16 +86,17 @@ function saySurvivors(
 ): void {
   for (const mistake of found) {
     printLine(escapeControlChars(`${mistake.file}:${mistake.line}  ${mistake.what}`))
-    for (const line of [...diffMutation(lesson.solution, mistake), `Its name is ${quoteMutationName(mistake.name)}`])
+    for (const line of [...diffMutation(lesson.solution, mistake), `Mutant name: ${quoteMutationName(mistake.name)}`])
       printLine(dim(`    ${escapeControlChars(line)}`))
   }
   for (const { line } of stale)
     printLine(`${HARMLESS_FILE}:${line}: the solution has no mutant of this name. Correct the entry, or remove it.`)
   const rest = tried < all ? `, of ${all} in all (--most ${all} tries them all)` : ''
   printLine(
-    `${plural(tried, 'wrong solution')} tried${rest}: ${found.length} ${found.length === 1 ? 'passes' : 'pass'} every check on one seed.`,
+    `${plural(tried, 'mutant')} tried${rest}: ${found.length} ${found.length === 1 ? 'passes' : 'pass'} every check on one seed.`,
   )
-  if (harmless > 0) printLine(`${plural(harmless, 'other')} ${harmless === 1 ? 'is' : 'are'} recorded as harmless.`)
+  if (harmless > 0)
+    printLine(`${plural(harmless, 'other')} ${harmless === 1 ? 'is' : 'are'} recorded as harmless in ${HARMLESS_FILE}.`)
   if (found.length > 0)
-    printLine(`Catch each with a promise or a check, or list its name in ${HARMLESS_FILE} with the reason.`)
+    printLine(`Catch each mutant with a promise or a check, or list it in ${HARMLESS_FILE} with the reason.`)
 }

@@ -36,9 +36,7 @@ const IGNORED = [
  */
 export async function newCourse(dir: string, title: string, from: string[] = []): Promise<number> {
   if (await isThere(path.join(dir, 'lessons')))
-    throw new UsageError(
-      `${dir} has a folder lessons/ already. Name another folder, so that nothing in this one is lost.`,
-    )
+    throw new UsageError(`${dir} already has a lessons/ folder. Choose another folder, so that nothing is overwritten.`)
   const chosen = from.length > 0 ? partsText(builtInParts(from)) : ''
   await writeAll(dir, { 'lessons/course.yaml': courseText(title) + chosen })
   // Ignores the output of npm and of other commands: sites are large, results name learners, and an issuer's keys are
@@ -111,7 +109,7 @@ export async function newMutant(given: string, name: string): Promise<number> {
       `${given} is built in, so it cannot be changed. docs/teaching/COURSES.md explains how to teach a copy.`,
     )
   const mutant = path.join(lesson, 'mutants', slug(named(name)))
-  if (await isThere(mutant)) throw new UsageError(`${mutant} is there already. Choose another name.`)
+  if (await isThere(mutant)) throw new UsageError(`${mutant} already exists. Choose another name.`)
   await writeAll(mutant, { ...solution, 'mutant.yaml': mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN) })
   said(
     mutant,
@@ -129,7 +127,7 @@ async function partAt(part: string): Promise<string> {
   if (found && !other) return path.join('lessons', found.id)
   const known = ids.length > 0 ? ids : (await namesIn('lessons')).filter((name) => /^\d/.test(name))
   throw new UsageError(
-    `${part} is not a part of a course: it has no module.yaml. ${known.length > 0 ? `The parts here: ${known.join(', ')}` : 'Make one: npx faultline new part "Title"'}`,
+    `${part} is not a part of a course: it has no module.yaml. ${known.length > 0 ? `The parts here: ${known.join(', ')}` : 'Create one: npx faultline new part "Title"'}`,
   )
 }
 
@@ -137,7 +135,7 @@ async function partAt(part: string): Promise<string> {
 function named(title: string): string {
   if (slug(title) !== '') return title
   throw new UsageError(
-    `"${title}" has no letter from a to z and no digit, of which the folder's name is made. Give it a title with some; you can change it in the file afterwards.`,
+    `"${title}" needs at least one letter from a to z or a digit, because the folder is named after it. You can change the title in the file afterwards.`,
   )
 }
 
@@ -148,7 +146,7 @@ async function writePart(part: string, title: string): Promise<void> {
 async function writeAll(folder: string, files: Files): Promise<void> {
   if (isInstalled(folder))
     throw new UsageError(
-      `${folder} is in the installed package, which an update replaces. Use a folder of your course.`,
+      `${folder} is in the installed package, which an update replaces. Use a folder in your own course.`,
     )
   for (const [name, content] of Object.entries(files)) {
     const file = path.join(folder, name)

@@ -44,7 +44,7 @@ export async function openCommand(dir: string, options: OpenCommand): Promise<nu
   if (server.port !== options.port)
     printLine(
       dim(
-        `\n  Port ${options.port} is in use, so the page is on port ${server.port}. Settings and progress are kept per port.`,
+        `\n  Port ${options.port} is in use, so the page is on port ${server.port}. Settings and progress are stored per port.`,
       ),
     )
   printLine(
@@ -63,7 +63,7 @@ async function linkTo(file: string): Promise<string> {
   const saved = savedFindingSchema.safeParse(parseJson(text ?? ''))
   if (!saved.success)
     throw new UsageError(
-      `--finding ${file}: ${text === null ? 'there is no such file' : 'it holds no finding'}. Give a .json file that \`faultline swarm --out\` has written.`,
+      `--finding ${file}: ${text === null ? 'there is no such file' : 'it contains no finding'}. Pass a .json file written by \`faultline swarm --out\`.`,
     )
   return writeFindingLink(saved.data)
 }
@@ -72,7 +72,7 @@ async function linkTo(file: string): Promise<string> {
 async function check(dir: string, cluster?: boolean): Promise<void> {
   if ((await stat(path.join(dir, 'lesson.md')).catch(() => null)) !== null) {
     throw new UsageError(
-      `${dir} is a lesson, not a project. To write it beside its page, use: npx faultline author ${dir}`,
+      `${dir} is a lesson, not a project. To edit it with a live preview, use: npx faultline author ${dir}`,
     )
   }
   withCluster(dir, (await readFolder(dir)).files, cluster)

@@ -14,7 +14,7 @@ export function listPacks(): number {
 export function addPacks(names: readonly string[]): number {
   for (const { name, version } of names.map(knownPack))
     printLine(
-      `${name} ${version} is here already. It is part of the sandbox, and a service loads it at its first import.`,
+      `${name} ${version} is already installed. It is part of the sandbox, and a service loads it at its first import.`,
     )
   return OK
 }

@@ -37,7 +37,7 @@ const nameOf = (file: string): string => path.resolve(file).replaceAll('\\', '/'
 async function readWithRules(file: string): Promise<Files> {
   const bytes = await readFile(file).catch(() => {
     throw new UsageError(
-      `${file}: there is no such file. Give a file of unit tests for rules (docs/projects/SERVERS.md).`,
+      `${file}: there is no such file. Pass a file of unit tests for Prometheus rules (docs/projects/SERVERS.md).`,
     )
   })
   const content = toFileContent(bytes)

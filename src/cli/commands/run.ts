@@ -127,5 +127,7 @@ function tell(
     reason === 'virtual-time' || reason === 'stopped'
       ? ''
       : `\n${bad(`The run ended early (${reason}): ${escapeControlChars(detail)}`)}`
-  printLine(`${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, log ${hash}${how}`)
+  printLine(
+    `${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, hash of the event log ${hash}${how}`,
+  )
 }

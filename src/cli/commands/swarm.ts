@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
+import { isHopeless } from '../../contract/reach.ts'
 import type { Finding } from '../../contract/swarm.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { WrittenScenario } from '../../checks/scenario/scenario-file.ts'
@@ -74,8 +75,6 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     const { scenario, source, reach, notes } = plan.value
     const { json = false } = options
     if (!json) printReach(reach, project, notes)
-    // If no request succeeds, every seed fails in the same way.
-    const isHopeless = reach.length > 0 && !reach.some(({ result }) => result === 'reached')
     const searched = { dir, target, before: listSetUpSteps(options, asked.written) }
     const names = new Set<string>()
     const save = (finding: Finding, wanted: string) => {
@@ -91,12 +90,12 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     }
 
     let result: SearchResult
-    if (general && !isHopeless) {
+    if (general && !isHopeless(reach)) {
       const ms = options.time === undefined ? nsToMs(DEFAULT_TIME) : Math.max(0, until - performance.now())
-      if (!json) printLine(dim(`Aiming faults at the requests ${source}, for up to ${seconds(ms)}`))
+      if (!json) printLine(dim(`Injecting targeted faults into the requests ${source}, for up to ${seconds(ms)}`))
       result = await searchByRules(leader, { ms, json }, save)
     } else {
-      const seeds = isHopeless ? options.seeds.slice(0, 1) : options.seeds
+      const seeds = isHopeless(reach) ? options.seeds.slice(0, 1) : options.seeds
       if (!json)
         printLine(
           dim(
@@ -154,10 +153,10 @@ function usesRules(options: SwarmCommand, scenario: WrittenScenario, isLesson: b
   const needsSeeds = options.hasSeeds || options.verify || options.in || scenario.kubectl !== undefined || isLesson
   if (options.strategy === 'rules' && needsSeeds)
     throw new UsageError(
-      '--strategy rules cannot search a lesson, nor be used with --seeds, --verify, --in or kubectl commands. Use --strategy random.',
+      '--strategy rules cannot be used with a lesson, or with --seeds, --verify, --in or kubectl commands. Use --strategy random.',
     )
   const general = options.strategy ? options.strategy === 'rules' : scenario.general === true && !needsSeeds
   if (options.time !== undefined && !general)
-    throw new UsageError('--time limits a search by the general rules, but this one runs seeds. Limit it with --seeds.')
+    throw new UsageError('--time only applies to --strategy rules. Limit a random search with --seeds.')
   return general
 }

@@ -39,7 +39,7 @@ export async function testSitting(place: string, exam: WithEditions, json: boole
   }
 }
 
-const GIVE_THE_FILE = 'Give the file that "Save the sitting" has made.'
+const GIVE_THE_FILE = 'Pass the file downloaded with "Save the sitting".'
 
 /** `place` is the file itself, under any name, or a folder or a zip that holds it. */
 async function fileAt(place: string): Promise<{ name: string; bytes: Uint8Array }> {
@@ -71,5 +71,5 @@ function sayResult({ skills, marks, passed, reason, isSameLog, notes }: Replayed
   }
   printLine(strong(`${passed ? 'Passed' : 'Not passed'}: ${reason}`))
   for (const note of notes) printLine(note)
-  if (isSameLog) printLine("The candidate's page had the same log.")
+  if (isSameLog) printLine("Replaying the sitting gave the same events as in the candidate's browser.")
 }

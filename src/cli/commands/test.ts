@@ -148,7 +148,7 @@ function ownChecks(dir: string, files: Files): Checks {
   if (Object.keys(files).length > 0) return { files, seeds: [1], world: null, guards: [] }
   const write = `Write def test_...(lab) functions in ${path.join(dir, 'checks', 'test_NAME.py')} (docs/teaching/AUTHORING.md)`
   throw new UsageError(
-    `${dir} has no checks. ${write}, or take a lesson's: npx faultline test ${dir} --lesson lessons/NN-part/NN-lesson`,
+    `${dir} has no checks. ${write}, or use a lesson's checks: npx faultline test ${dir} --lesson lessons/NN-part/NN-lesson`,
   )
 }
 

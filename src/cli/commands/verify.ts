@@ -82,7 +82,7 @@ const describe = (badge: Badge, number: string): string[] => [
 ]
 
 function runLines(runs: readonly Run[], { evidence }: Badge): string[] {
-  if (evidence.length === 0) return ['The badge names no evidence.']
+  if (evidence.length === 0) return ['The badge lists no evidence.']
   const partial =
     runs.length < evidence.length ? [`You gave ${runs.length} of the badge's ${evidence.length} evidence files.`] : []
   return [...runs.map(({ message }) => message), ...partial]
@@ -111,7 +111,7 @@ async function readToken(given: string, publicFolders: readonly string[]): Promi
   if (number === null) {
     if (bytes) return ''
     throw new UsageError(
-      `${given}: there is no such file. Give a badge's picture, its .jwt file, ` + 'its certificate or its number.',
+      `${given}: there is no such file. Pass a badge's image, its .jwt file, ` + 'its certificate or its number.',
     )
   }
   for (const folder of publicFolders) {
@@ -120,7 +120,7 @@ async function readToken(given: string, publicFolders: readonly string[]): Promi
     if (found !== null) return found
   }
   throw new UsageError(
-    `${publicFolders.join(', ')} has no badge with the number ${number}. Looking one up takes the ` +
+    `${publicFolders.join(', ')} has no badge with the number ${number}. A look-up needs the ` +
       "issuer's whole public folder. Without it, enter the number on the issuer's website.",
   )
 }

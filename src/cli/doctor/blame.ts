@@ -50,17 +50,17 @@ export function assignBlame(
   const error = cause?.code === 'import-error' ? cause.message : lastError
   const module = MISSING_MODULE.exec(error)?.[1]
   if (module !== undefined) return explainModule?.(module)
-  if (cause?.code === 'missing-file') return 'Unless a RUN line makes that file, the fault is in the project.'
+  if (cause?.code === 'missing-file') return 'Unless a RUN line creates that file, the bug is in the project.'
   const isRefused = (OF_THE_SANDBOX.test(raisedIn) && REFUSAL.test(lastError)) || NOT_IN_AWS.test(lastError)
   if (isRefused || LIMITS.includes(cause?.code ?? '')) return OF_THE_LAB
   if (exit?.cause === 'limit')
-    return 'Unless it is in an endless loop, it computes more than a lab allows, and may well run with Docker.'
+    return 'The service is in an infinite loop, or needs more CPU than a lab allows and may still run with Docker.'
   if (exit?.code === NOT_FOUND && serverImage(service.image ?? ''))
     return `If ${service.image} has that command, this is a limit of the lab.`
   for (const [system, port, what, instead] of LACKING_PORTS)
     if (refusals.some((one) => one.system === system && one.port === port))
-      return `A lab does not have ${what}, at port ${port}. ${instead}. ${OF_THE_LAB}`
+      return `The lab does not support ${what} (port ${port}). ${instead}. ${OF_THE_LAB}`
   return outside.length > 0
-    ? `It has tried to reach ${formatCodeList(outside)}, and a lab has no internet. Let it start without that call.`
+    ? `It tried to reach ${formatCodeList(outside)}, but a lab has no internet access. Make it start without that call.`
     : undefined
 }

@@ -1,4 +1,5 @@
-import { getCopyRules, listMountRules, workspacePath } from '../../contract/container.ts'
+import { getCopyRules, listMountRules } from '../../contract/container.ts'
+import { workspacePath } from '../../contract/copy-sources.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
@@ -71,7 +72,7 @@ const STEADY = 10 * SECOND
 const NO_SETTING =
   /KeyError|ValidationError|validation errors? for|ImproperlyConfigured|UndefinedValueError|\bNone(Type)?\b|environment variable/i
 const ENV_EXAMPLE = /(^|\/)(\.?env[._-](example|sample|template|dist)|(example|sample)\.env)$/
-const SEE_OUTPUT = '`faultline run DIR` shows its output. If it fails with Docker too, the fault is in the project.'
+const SEE_OUTPUT = '`faultline run DIR` shows its output. If it fails with Docker too, the bug is in the project.'
 /** A name on the internet can be looked up, but refuses connections (SPEC N3). */
 const OUTSIDE_HOST = /\.[a-z]{2,}$/i
 const ADDRESS = /(?<![\w.-])[\w.-]+:\d+/g
@@ -231,7 +232,7 @@ export class Symptoms {
     return {
       kind: 'blocker',
       message: `\`${name}\` listens only on 127.0.0.1, so calls to ${address} are refused.`,
-      wayOut: 'Let it listen on 0.0.0.0 (uvicorn: --host 0.0.0.0).',
+      wayOut: 'Make it listen on 0.0.0.0 (uvicorn: --host 0.0.0.0).',
     }
   }
 
@@ -240,10 +241,10 @@ export class Symptoms {
     const { name, context } = service
     const paths = Object.keys(this.#files).filter((path) => path.startsWith(context) || !path.includes('/'))
     if (NO_TABLE.test(error))
-      return `If a command makes the tables, run it first: ${suggestMigration(service, this.#lab.services, this.#files) ?? `--before "${name} COMMAND"`}`
+      return `If a command creates the tables, run it first: ${suggestMigration(service, this.#lab.services, this.#files) ?? `--before "${name} COMMAND"`}`
     const example = paths.find((path) => ENV_EXAMPLE.test(path) && !paths.includes(path.replace(/[^/]*$/, '.env')))
     return example !== undefined && NO_SETTING.test(error)
-      ? `It may lack a setting. Copy ${example} to .env beside it, and check its values.`
+      ? `A setting may be missing. Copy ${example} to .env beside it, and check its values.`
       : undefined
   }
 
@@ -285,7 +286,7 @@ export class Symptoms {
       {
         kind: 'difference',
         message: `\`${name}\` tries to reach ${formatCodeList(hosts)}, which the lab does not have.`,
-        wayOut: 'A lab has no internet. Add a service of that name, or turn these calls off.',
+        wayOut: 'A lab has no internet access. Add a service of that name, or turn these calls off.',
       },
     ]
   }
@@ -301,7 +302,7 @@ function wrongProbePort({ name }: LabService, seen: Seen, failure: string): Find
   return {
     kind: 'blocker',
     message: endSentence(`\`${name}\` ${failure}, and listens on port ${[...everPorts].join(', ')}: ${warning}`),
-    wayOut: `The probe goes to port ${port}. Give it the port that the program listens on.`,
+    wayOut: `The probe uses port ${port}. Change it to the port that the program listens on.`,
   }
 }
 
@@ -312,7 +313,7 @@ function wrongTargetPort({ name }: LabService, seen: Seen, route: Route | undefi
   const { targetPort, file, line } = route
   if (ports.has(Number(targetPort))) return null
   const target =
-    typeof targetPort === 'number' ? `port ${targetPort}` : `\`${targetPort}\`, which is the name of no port`
+    typeof targetPort === 'number' ? `port ${targetPort}` : `\`${targetPort}\`, which matches no named port`
   return {
     kind: 'blocker',
     file,
@@ -326,13 +327,13 @@ function wrongTargetPort({ name }: LabService, seen: Seen, route: Route | undefi
 function wayOutOf(service: LabService, seen: Seen, absent: readonly string[], step = SEE_OUTPUT): string {
   if (!seen.isStarted)
     return service.workload
-      ? 'A real cluster would not start it either. Add what it lacks to the manifests.'
-      : 'Deal with the services that it waits for.'
-  if (absent.length > 0) return `It had to start without ${formatCodeList(absent)}. Deal with that first.`
+      ? 'A real cluster would not start it either. Add what is missing to the manifests.'
+      : 'First fix the services that it depends on.'
+  if (absent.length > 0) return `It had to start without ${formatCodeList(absent)}. Fix that first.`
   if (seen.unhealthy?.endsWith('connection refused') && seen.ports.size > 0)
     return `It listens on port ${[...seen.ports].join(', ')}. Check the address in its \`healthcheck\`.`
   return loopbackOf(seen) || isElsewhere(service, seen)
-    ? 'Let it listen on 0.0.0.0, and on the port that `ports` names after the colon.'
+    ? 'Make it listen on 0.0.0.0, and on the port after the colon in `ports`.'
     : step
 }
 
@@ -405,6 +406,6 @@ function failureOfPods({ workload }: LabService, { waiting, exit, failed, isUnre
   const [pod] = waiting.values()
   if (pod !== undefined) return pod === 'Running' ? `is not ${ends ? 'done' : 'ready'}` : `is in the state ${pod}`
   if (failed) return failedProbe(failed)
-  const listening = ports.size === 0 ? 'listens on no port' : `listens on port ${[...ports].join(', ')}`
+  const listening = ports.size === 0 ? 'does not listen on any port' : `listens on port ${[...ports].join(', ')}`
   return isUnreachable ? `does not respond through its Service, and ${listening}` : null
 }

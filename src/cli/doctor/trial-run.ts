@@ -37,7 +37,7 @@ export async function runDoctorTrial(
     })
     if (reason === 'virtual-time') return symptoms.result()
     const message = endSentence(`The trial run ended early (${reason}): ${detail}`)
-    const wayOut = '`faultline run DIR` shows what happened until then.'
+    const wayOut = '`faultline run DIR` shows what happened up to that point.'
     return {
       findings: [...symptoms.result().findings, { kind: 'blocker', message, wayOut }],
       working: [],

@@ -21,7 +21,7 @@ export function findWrongPorts({ name, environment }: LabService, listening: Lis
         {
           kind: 'blocker',
           message: `\`${variable}\` sends \`${name}\` to ${host}:${port}, but \`${host}\` listens on port ${[...ports].join(', ')}.`,
-          wayOut: 'Services call each other at the port that the program listens on, not at a published one.',
+          wayOut: 'Services call each other on the port that the program listens on, not on a published port.',
         },
       ]
     }),
@@ -44,7 +44,7 @@ export function suggestServiceHost(
   for (const port of refused) {
     const [owner] = [...listening].find(([service, ports]) => service !== caller && ports.has(port)) ?? []
     if (owner && !listening.get(caller)!.has(port))
-      return `In a container, \`localhost\` is that container. To reach \`${owner.name}\`, connect to ${owner.name}:${port}.`
+      return `In a container, \`localhost\` means the container itself. To reach \`${owner.name}\`, connect to ${owner.name}:${port}.`
   }
   return undefined
 }

@@ -80,7 +80,7 @@ function articleOf(finding: ReportedFinding): string {
     Code: code && `<code>${escapeMarkup(formatCodeLocation(finding)!)}</code>${pre([code.text])}`,
     Exception: exception && pre([exception]),
     'Shortest run': steps.length > 0 ? pre(steps) : escapeMarkup(story),
-    Cure: advice && escapeMarkup(advice) + (link ?? ''),
+    Fix: advice && escapeMarkup(advice) + (link ?? ''),
     Debugger: open && pre([open]),
     Check:
       check &&
@@ -95,7 +95,7 @@ function rulesOf({ tried, findings }: Report): string {
   const rows = [...GENERAL_RULES].map(([rule, sentence]) => {
     const [broken, runs] = [findings.filter((one) => one.rule === rule).length, tried.get(rule)]
     if (broken > 0) return row(sentence, plural(broken, 'finding'), 'failed')
-    return runs ? row(sentence, `held in ${plural(runs, 'run')}`, 'healthy') : row(sentence, 'not tried', 'soft')
+    return runs ? row(sentence, `held in ${plural(runs, 'run')}`, 'healthy') : row(sentence, 'not tested', 'soft')
   })
   return `<h2>Rules</h2>\n<table>\n${rows.join('\n')}\n</table>`
 }

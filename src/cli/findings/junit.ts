@@ -17,7 +17,7 @@ export function renderJunitReport(report: Report): string {
   )
   const unbroken = tried ? [...GENERAL_RULES].filter(([rule]) => !findings.some((one) => one.rule === rule)) : []
   const passed = unbroken.map(([rule, sentence]) =>
-    test(rule, sentence, tried!.has(rule) ? '' : '<skipped message="No run put this rule to the test"/>'),
+    test(rule, sentence, tried!.has(rule) ? '' : '<skipped message="No run tested this rule"/>'),
   )
   if (!tried && failed.length + errors.length === 0)
     passed.push(test('scenario', `The steady state holds in ${runs} runs`))

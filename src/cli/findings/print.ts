@@ -53,7 +53,7 @@ function printFailure(title: string, lines: string[] = []): void {
 }
 
 function printMismatch({ seed, hashes, difference }: Mismatch): void {
-  const title = `Seed ${seed} gives a different log when run again: ${hashes.map((hash) => hash.slice(0, 12)).join(' and ')}`
+  const title = `Seed ${seed} gives a different log when run again: the hashes are ${hashes.map((hash) => hash.slice(0, 12)).join(' and ')}`
   if (!difference)
     return printFailure(title, ['Two more runs gave identical logs, so the difference depends on what ran before.'])
   const [first, again] = [difference.left, difference.right].map((event) =>
@@ -84,5 +84,5 @@ function printNextSteps(
   printWrittenFiles(written, target.lesson ? null : dir, cluster, before)
   if (!hasChecks || target.lesson) return
   const test = `faultline test ${shellQuote(dir)}${optionsText({ cluster, before })}`
-  printLine(dim(`  Copy the checks to checks/, and \`${escapeControlChars(test)}\` fails until the bugs are fixed.`))
+  printLine(dim(`  Copy the checks to checks/. Then \`${escapeControlChars(test)}\` fails until the bugs are fixed.`))
 }

@@ -56,7 +56,7 @@ export function formatSearchVerdict(report: Report): string {
 }
 
 export const leftText = (left: number): string =>
-  `Time ran out with ${plural(left, 'aimed run')} left. Allow more with --time.`
+  `Time ran out with ${plural(left, 'targeted run')} left. Increase --time.`
 
 export const formatCrashLines = ({ text, lines }: CrashLines): string[] => [
   text,
@@ -70,7 +70,7 @@ export function formatFindingLines(finding: ReportedFinding): string[] {
     ...(crash ? formatCrashLines(crash) : code ? [`${formatCodeLocation(finding)}: ${code.text}`] : []),
     ...(exception ? [exception] : []),
     ...(steps.length > 0 ? ['Shortest run:', ...steps.map((step) => `  ${step}`)] : [story]),
-    ...(advice ? [`Cure: ${advice}`] : []),
+    ...(advice ? [`Fix: ${advice}`] : []),
     ...(lesson ? [`Lesson: ${lesson.title} (${lesson.id})`] : []),
     ...(open ? [`Debug: ${open}`] : []),
   ]

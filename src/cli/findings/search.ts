@@ -7,7 +7,7 @@ import { awaitUntilDeadline } from './deadline.ts'
 import { printFinding } from './print.ts'
 import { toSchedule, type ReportedFinding, type SearchResult } from './report.ts'
 
-export const TOO_SHORT = 'Time ran out before the first run had ended. Allow more with --time.'
+export const TOO_SHORT = 'Time ran out before the first run finished. Increase --time.'
 
 /**
  * [E30] Searches by the general rules in a sandbox whose swarm is open. Prints each finding as soon as it is known.
@@ -19,7 +19,7 @@ export async function searchByRules(
   save: (finding: Finding, name: string) => Promise<ReportedFinding>,
 ): Promise<SearchResult> {
   const found = { findings: [] as ReportedFinding[], runs: 0, tried: new Map<Finding['rule'], number>(), left: 0 }
-  const progress = new Progress(json, () => `${plural(found.runs, 'run')}, ${found.left} aimed ones to go`)
+  const progress = new Progress(json, () => `${plural(found.runs, 'run')} done, ${found.left} still planned`)
   let saving = Promise.resolve()
   let isOver = false
   /** The causes that are proven. `describing` ends when the last one has its line of code. */

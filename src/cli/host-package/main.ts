@@ -22,7 +22,7 @@ function openRuntime(fetchFile?: FetchFile): SandboxRuntime {
   if (!inWebContainer)
     printLine(
       dim(
-        `Node ${process.versions.node} cannot take rights away from a program (22.13 and later can): run only services that you trust.`,
+        `Node ${process.versions.node} cannot restrict a program's permissions (22.13 and later can): run only services that you trust.`,
       ),
     )
   return createNodeRuntime({ folder: IMAGE, worker: WORKER, fetchFile })
@@ -33,20 +33,20 @@ function sayWhatIsMissing(): void {
   if ('Suspending' in WebAssembly || (NEEDS_JSPI_FLAG && !inWebContainer)) return
   printLine(
     dim(
-      `Node ${process.versions.node} has no JSPI: async services run, but a call that would block (time.sleep, a lock, requests) raises an error. Node 24 and later have it.`,
+      `Node ${process.versions.node} has no JSPI: async services run, but a call that would block (time.sleep, a lock, requests) raises an error. Upgrade to Node 24 or later.`,
     ),
   )
 }
 
 const program = withHostOptions(new Command('faultline-host'))
   .argument('[dir]', 'the project: the folder with its compose.yaml', '.')
-  .option('--bridge', 'serves /bridge, a page that stands between another page and the control port')
+  .option('--bridge', 'serve /bridge, a page that relays messages between another page and the control port')
 const notForStdio = program.options.map((option) => option.attributeName()).filter((name) => name !== 'anyPort')
 program
   .addOption(
     new Option(
       '--stdio',
-      'take labs from standard input and respond on standard output, with no control port',
+      'read labs from standard input and respond on standard output, with no control port',
     ).conflicts(notForStdio),
   )
   .exitOverride()

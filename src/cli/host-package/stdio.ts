@@ -19,6 +19,6 @@ export async function stdioCommand(
   const openSession = (fetchFile: FetchFile): Session =>
     new Session(openRuntime(fetchFile), { anyPort, onPublish: (_, refusals) => refusals.forEach(printHostError) })
   const damage = await serveStdio(openSession, token, untilInterrupted())
-  if (damage !== null) throw new UsageError(`the host cannot read its input: ${damage}. Start it again`)
+  if (damage !== null) throw new UsageError(`the host cannot read its input: ${damage}. Restart the host`)
   return OK
 }

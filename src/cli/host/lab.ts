@@ -147,7 +147,7 @@ export class HostedLab {
         isManifest(path, files[path]) || findKustomization(path, before.lab.cluster)
           ? applyArguments([path], before.lab.cluster).join(' ')
           : 'rollout restart deployment/NAME'
-      printLine(dim(escapeControlChars(`${path} changed: the cluster gets it with "kubectl ${command}"`)))
+      printLine(dim(escapeControlChars(`${path} changed: update the cluster with "kubectl ${command}"`)))
     }
     return { ...before, files: applyEdits(before.files, edits) }
   }
@@ -168,7 +168,7 @@ export class HostedLab {
       await this.start(next)
     } catch (error) {
       printHostError(error)
-      printLine(dim('Nothing is running. Correct compose.yaml to start the lab again.'))
+      printLine(dim('Nothing is running. Fix compose.yaml to start the lab again.'))
       this.#project = { ...next, files: {} }
     }
   }

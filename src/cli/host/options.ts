@@ -22,7 +22,7 @@ export const withHostOptions = (command: Command): Command =>
     .description(
       'Runs the services of a project; the ports that compose.yaml publishes are real ports of this machine (loopback only),\nso curl, a browser or a REST client can reach them. When you edit a file, its service restarts.',
     )
-    .option('--seed <n>', 'the seed of the run', asSeed, 1)
+    .option('--seed <n>', 'the random seed; the same seed repeats the same run', asSeed, 1)
     .addOption(
       new Option('--speed <x>', 'virtual seconds per real second, such as 1, 10 or 0.5; max: as fast as possible')
         .argParser(asSpeed)
@@ -39,7 +39,7 @@ export const withHostOptions = (command: Command): Command =>
     )
     .option(...CLUSTER_OPTION)
     .option('--wait', 'start no lab yet: a page that connects starts one')
-    .option('--any-port', 'if a published port is in use, take a free one and say which')
+    .option('--any-port', 'if a published port is in use, use a free one and print it')
     .addOption(
       new Option('--control <port>', 'the port that a page connects to; if it is in use, the next free one')
         .argParser(asPort)
@@ -47,11 +47,11 @@ export const withHostOptions = (command: Command): Command =>
     )
     .option(
       '--origin <url>',
-      'let pages of this origin connect, besides those of this machine; can be repeated',
+      'also accept connections from pages at this origin, not just local ones; can be repeated',
       asOrigin,
     )
     .option('--log <file>', 'write the event log, one JSON object per line')
-    .option('--record <file>', 'record everything done to the lab, including live traffic, for run --schedule')
+    .option('--record <file>', 'record all requests, faults and other actions, to replay with run --schedule')
     .option(
       '--before <text>',
       'run a command in a service\'s container before its program, such as "orders alembic upgrade head"; can be repeated',
@@ -68,4 +68,4 @@ export const withHostOptions = (command: Command): Command =>
       collectRepeated,
     )
     .option(...KUBECTL_OPTION)
-    .option('--schedule <file>', 'plays a recorded run')
+    .option('--schedule <file>', 'replay a run from a file that --record wrote')

@@ -31,7 +31,7 @@ const PAGE = 'http://localhost:4173/'
 export function printControlUrl({ address }: Control, running: boolean): void {
   printLine(`  ${'for a page'.padEnd(12)} ${PAGE}?host=${address}${running ? '#/host' : ''}`)
   printLine(
-    `  ${' '.repeat(12)} ${dim('(if you use npm start; for a page at another address, add the part from ?host= on)')}`,
+    `  ${' '.repeat(12)} ${dim('(if you use npm start; if the page is elsewhere, append ?host= and the rest to its address)')}`,
   )
   printLine(`  ${dim('Press Ctrl-C to stop.')}`)
 }
@@ -51,7 +51,9 @@ export function printRunEnd({ hash, events, virtualNs, wallMs, reason, detail }:
   if (!hasEndedNormally({ reason })) printLine(bad(`The run ended early (${reason}): ${escapeControlChars(detail)}`))
   // Without a hash, the sandbox has crashed and there is no summary to print.
   if (hash !== '')
-    printLine(`${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, log ${hash}`)
+    printLine(
+      `${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, hash of the event log ${hash}`,
+    )
 }
 
 export const hasEndedNormally = ({ reason }: Pick<RunSummary, 'reason'>): boolean =>

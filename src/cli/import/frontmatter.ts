@@ -41,8 +41,8 @@ export interface TutorialFrontmatter extends z.output<typeof frontSchema> {
 }
 
 const LOST: Record<string, string> = {
-  mainCommand: 'nothing runs this command: a lab has no Node',
-  prepareCommands: 'nothing runs these commands: a lab has no Node',
+  mainCommand: 'this command is not run, because a lab has no Node.js',
+  prepareCommands: 'these commands are not run, because a lab has no Node.js',
   previews: 'the preview shows port 8000',
 }
 const HELP = "Labs run Python. Write services in Python, and name them in the template's compose.yaml."
@@ -59,7 +59,7 @@ export function readTutorialFrontmatter(file: string, text: string, lost: Source
       file,
       line: lineOf(key),
       key,
-      message: LOST[key] ?? 'there is no such setting here',
+      message: LOST[key] ?? 'Faultline has no such setting',
       help: key in LOST && key !== 'previews' ? HELP : '',
     })
   }

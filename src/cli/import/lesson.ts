@@ -85,8 +85,8 @@ export function lessonFiles(
       file,
       line: front.line,
       key: '',
-      message: 'the text has no link that could be its source',
-      help: 'Say in `sources` where its claims come from. Until then TutorialKit stands there.',
+      message: 'the text has no link to use as a source',
+      help: "List the lesson's references in `sources`. TutorialKit is there as a placeholder.",
     })
   const changed = selectTextFiles(solution)
   if (Object.keys(changed).length === 0)
@@ -149,7 +149,7 @@ function firstSentence(text: string): string | undefined {
 /** Returns a check for what the old course could check: whether the files equal those of the solution. */
 const checkText = (
   solution: Record<string, string>,
-): string => `"""Compares the learner's files with the solution. Write checks of what the program does in its place: docs/teaching/CHECKS.md."""
+): string => `"""Compares the learner's files with the solution. Replace this with checks of what the program does: docs/teaching/CHECKS.md."""
 
 import pytest
 

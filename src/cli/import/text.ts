@@ -110,7 +110,7 @@ function proseLine(line: string, i: number, source: TextSource): string {
     .split(/(`+[^`]*`+)/)
   const component = pieces.find((text, at) => at % 2 === 0 && /<[A-Z][\w.]*|^(import|export) .* from /.test(text))
   if (component !== undefined)
-    source.lost(i, `"${component.trim()}" is a component of the page`, 'Say in Markdown what it shows.')
+    source.lost(i, `"${component.trim()}" is an unsupported component`, 'Rewrite it in Markdown.')
   // Code stays as it is, also within a link: meanwhile its number stands for it, between characters that no text has.
   return links(pieces.map((text, at) => (at % 2 === 1 ? `\uFDD0${at}\uFDD0` : text)).join(''), i, source).replace(
     /\uFDD0(\d+)\uFDD0/g,
@@ -135,8 +135,8 @@ function links(line: string, i: number, source: TextSource): string {
         if (/^https:/.test(address)) {
           source.lost(
             i,
-            'a picture from another site became a link',
-            "Save it in the lesson's folder: lessons work without a network.",
+            'an image from another site was replaced with a link',
+            "Save it in the lesson's folder: lessons must work offline.",
           )
           return `[${words || 'picture'}](${address})`
         }

@@ -44,7 +44,7 @@ function namedBy(given: string): Named {
 
 function templates(folder: string, names: string[]): Named {
   const lessons = path.relative('.', path.join(folder, '..', 'lessons')) || '.'
-  if (!isFolder(lessons)) throw new UsageError(`there is no course beside ${folder}: it has no folder lessons/.`)
+  if (!isFolder(lessons)) throw new UsageError(`there is no course beside ${folder}: the lessons/ folder is missing.`)
   return { lessons, folders: names.map((name) => `sandbox-templates/${name}`) }
 }
 

@@ -15,6 +15,6 @@ export function selectCheckFiles(
   )
   if (found.some(([name]) => name.endsWith('.py'))) return Object.fromEntries(found)
   throw new UsageError(
-    `--checks ${folder}: ${path.join(dir, folder)} has no Python files. Name a folder inside the project, such as tests`,
+    `--checks ${folder}: ${path.join(dir, folder)} has no Python files. Pass a folder inside the project, such as tests`,
   )
 }

@@ -28,7 +28,7 @@ export async function readLessonProject(
   for (const note of explainReservedFiles(lesson, own)) process.stderr.write(`${escapeControlChars(note)}\n`)
   if (putBack.length > 0)
     process.stderr.write(
-      `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(escapeControlChars).join(', ')}\n`,
+      `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which you were not asked to change: ${putBack.map(escapeControlChars).join(', ')}\n`,
     )
   return {
     lesson,

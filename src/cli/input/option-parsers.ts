@@ -86,7 +86,7 @@ export function asPercent(text: string): number {
 export function asShard(text: string): { part: number; of: number } {
   const [, part = '', of = ''] = /^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? []
   if (Number(part) < 1 || Number(part) > Number(of))
-    throw new InvalidArgumentError(`"${text}" is not a part of a whole; write 2/8 for the second of eight.`)
+    throw new InvalidArgumentError(`"${text}" is not a shard; write 2/8 for the second of eight.`)
   return { part: Number(part), of: Number(of) }
 }
 

@@ -66,7 +66,7 @@ export async function readCommands(
   const late = commands.find(({ t }) => t > until)
   if (late)
     throw new UsageError(
-      `${nameOf(late)} would come at ${late.t / 1e9} s, but the run ends at ${until / 1e9} s: choose an earlier moment, or a longer --for`,
+      `${nameOf(late)} is scheduled at ${late.t / 1e9} s, but the run ends at ${until / 1e9} s: schedule it earlier, or increase --for`,
     )
   return commands
 }
@@ -101,7 +101,7 @@ export async function readFaultOption(text: string, index: number, otherwise = D
     ? text
     : await readFile(text).then(decodeText, () => {
         throw new UsageError(
-          `--fault ${text}: there is no such file. Give a JSON file or JSON: '{"type": "down", "to": "payments"}'`,
+          `--fault ${text}: there is no such file. Pass a JSON file or inline JSON: '{"type": "down", "to": "payments"}'`,
         )
       })
   return readFaults(source, index, what, otherwise)
@@ -135,7 +135,7 @@ export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
   const what = `--schedule ${file}`
   const source = await readFile(file).then(decodeText, () => {
     throw new UsageError(
-      `${what}: there is no such file. Give a file from \`faultline swarm --out\` or \`faultline explore --out\`.`,
+      `${what}: there is no such file. Pass a file from \`faultline swarm --out\` or \`faultline explore --out\`.`,
     )
   })
   const schedule = parseSchedule(source, what)
@@ -151,7 +151,7 @@ export function parseSchedule(source: string, what: string): Schedule {
   if (read.data) return read.data
   const [issue] = read.error!.issues
   throw new UsageError(
-    `${what}: ${issue?.path.join('.') || 'the file'}: ${issueText(issue?.message ?? '')}. Give a file from \`faultline swarm --out\` or \`faultline explore --out\`.`,
+    `${what}: ${issue?.path.join('.') || 'the file'}: ${issueText(issue?.message ?? '')}. Pass a file from \`faultline swarm --out\` or \`faultline explore --out\`.`,
   )
 }
 

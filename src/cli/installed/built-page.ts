@@ -23,7 +23,7 @@ export async function ensureXzFile(job: XzJob): Promise<string | null> {
   return encodeXz(job).catch((error: unknown) => {
     if (!hasWarned)
       process.stderr.write(
-        `warning: the site will be larger, because it has to do without xz. ${getErrorMessage(error)}\n`,
+        `warning: the site will be larger, because xz compression is not available. ${getErrorMessage(error)}\n`,
       )
     hasWarned = true
     return null

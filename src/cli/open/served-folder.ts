@@ -76,7 +76,7 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string, clust
       const refusal = refusalOf(request, token)
       const way = ways[`${request.method} ${name}`]
       if (refusal !== null) sendJson(response, 403, { error: refusal })
-      else if (way === undefined) sendJson(response, 405, { error: `${request.method} is not answered here.` })
+      else if (way === undefined) sendJson(response, 405, { error: `${request.method} is not supported here.` })
       else way(request, response).catch((error: unknown) => sendJson(response, 409, { error: getErrorMessage(error) }))
       return true
     },
@@ -95,16 +95,16 @@ async function lockIn(root: string): Promise<FileContent | null> {
 
 function refusalOf(request: IncomingMessage, token: string): string | null {
   const { host, origin, authorization } = request.headers
-  if (!isOwnHostName(request)) return 'This server answers to localhost only.'
+  if (!isOwnHostName(request)) return 'This server only accepts requests to localhost.'
   if (origin !== undefined && origin.replace(/^https?:\/\//, '') !== host)
-    return 'Another page may not reach this folder.'
+    return 'Other sites may not access this folder.'
   const given =
     authorization?.replace(/^Bearer /, '') ??
     new URL(request.url ?? '/', 'http://localhost').searchParams.get('token') ??
     ''
   return isSameToken(given, token)
     ? null
-    : 'This page does not know the token of this `faultline open`. Use the address that it has printed.'
+    : 'The access token is missing or wrong. Use the address that `faultline open` printed.'
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {

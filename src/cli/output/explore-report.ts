@@ -59,7 +59,7 @@ export function toExploreJson({ coverage, failing, from, within, wallMs, pointsO
 }
 
 const comeback = (after: Ns): string =>
-  after === 0 ? 'its kubelet restarts it' : `it comes back ${after / 1e6} ms later`
+  after === 0 ? 'its kubelet restarts it' : `it restarts ${after / 1e6} ms later`
 
 /** Prints one failing branch: what breaks, and the steps that lead to it. */
 export function printFailingBranch({ deviations, broken, schedule }: FailingBranch): void {
@@ -95,7 +95,7 @@ export function printCoverage({ coverage, failing, wallMs }: ExploreReport, most
   printLine(
     indent(
       left === 0 && run === 1 && failing.length === 1
-        ? 'covered: only the undisturbed branch, because it fails'
+        ? 'covered: only the branch without crashes or reorderings, which already fails'
         : left === 0
           ? 'covered: 100.0 % of the possibilities within the limits; 0 left'
           : `covered: ${run} of at least ${run + left} branches (${(Math.floor(shareOf(coverage) * 1000) / 10).toFixed(1)} %); ${left} left (--most is ${most})`,

@@ -28,6 +28,6 @@ export function billText({ month, free, causes, containers }: Bill): string {
     .map((cause) => `${CAUSE_WORDS[cause].toLowerCase()} ${moneyText(causes[cause])}`)
   const off = free > 0 ? `, less ${moneyText(free)} of free tier` : ''
   const instead =
-    containers.of.length > 0 ? `\nThe same on containers that always run: ${moneyText(containers.month)}` : ''
-  return `A month like this run costs ${moneyText(month)}${parts.length > 0 ? ` (${parts.join(', ')}${off})` : ''}${instead}`
+    containers.of.length > 0 ? `\nThe same load on always-on containers: ${moneyText(containers.month)}` : ''
+  return `At this rate, a month costs ${moneyText(month)}${parts.length > 0 ? ` (${parts.join(', ')}${off})` : ''}${instead}`
 }

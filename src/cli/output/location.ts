@@ -25,7 +25,7 @@ export async function locateFailures(
   progress.clear()
   if (isQuiet) return listLocated(found?.places ?? [])
   if (found === null) {
-    printLine(dim('No place was found: no change to the Python that was tried makes the failed checks pass.'))
+    printLine(dim('The mistake was not located: none of the code changes tried makes the failed checks pass.'))
     return []
   }
   printLine(strong(escapeControlChars(describePlaces(found.places, found.checks.length))))

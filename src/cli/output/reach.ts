@@ -1,5 +1,6 @@
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, type Lab } from '../../contract/lab.ts'
+import { hasSucceeded } from '../../contract/reach.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { NO_TABLE, suggestMigration } from '../../lab/compose/migrations.ts'
 import { groupBy } from '../../lib/group-by.ts'
@@ -12,14 +13,14 @@ type Project = { lab: Lab; files: Files }
 /** [E21] Prints what each endpoint gets without faults, and why the others are not sent. */
 export function printReach(reach: Reach[], project: Project, notes: string[] = []): void {
   const by = (wanted: Reach['result']): Reach[] => reach.filter(({ result }) => result === wanted)
-  const succeeding = by('reached').length + by('once').length
+  const succeeding = reach.filter(hasSucceeded).length
   if (reach.length > 0)
     printLine(strong(`Without faults, ${succeeding} of ${plural(reach.length, 'endpoint')} succeeded:`))
   for (const { status, endpoint } of by('reached'))
     printLine(`  ${mark(true)} ${status} ${escapeControlChars(endpoint)}`)
   for (const { status, endpoint, detail } of by('once'))
     printLine(
-      `  ${mark(true)} ${status} ${escapeControlChars(endpoint)} ${dim(`(only before the faults: ${escapeControlChars(detail)})`)}`,
+      `  ${mark(true)} ${status} ${escapeControlChars(endpoint)} ${dim(`(sent only before the faults: ${escapeControlChars(detail)})`)}`,
     )
   for (const { status, endpoint, detail } of by('failed')) {
     printLine(`  ${mark(false)} ${status || '---'} ${escapeControlChars(endpoint)}`)
@@ -34,7 +35,7 @@ export function printReach(reach: Reach[], project: Project, notes: string[] = [
   if (lacking) printLine(`  A table is missing. ${escapeControlChars(howToMakeTables(lacking, project))}`)
   else if (reach.length > 0 && succeeding === 0)
     printLine(
-      '  Give set-up steps with --before or --setup, a token with --header, or requests of your own with --request.',
+      '  Add set-up steps with --before or --setup, a token with --header, or your own requests with --request.',
     )
 }
 
@@ -44,5 +45,5 @@ function howToMakeTables({ endpoint }: Reach, { lab, files }: Project): string {
   const option = service && suggestMigration(service, lab.services, files)
   return option
     ? `Run the migrations first: ${option}`
-    : 'Give the step that makes it: a command with --before "SERVICE COMMAND", or a request with --setup "METHOD URL".'
+    : 'Add a step that creates it: a command with --before "SERVICE COMMAND", or a request with --setup "METHOD URL".'
 }

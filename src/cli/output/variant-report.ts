@@ -36,7 +36,7 @@ function sayVariant({ kind, name, ok, summary, problems, wallMs, cached, results
 
 /** Prints what the page would show a learner with these files. */
 export function printStarterFeedback({ results }: VariantReport): void {
-  printLine(`    ${strong('A learner with the starter reads:')}`)
+  printLine(`    ${strong('With the starter code, a learner sees:')}`)
   for (const { title, message, hint } of listLearnerFeedback(results)) {
     printLine(`      ${escapeControlChars(title)}`)
     for (const line of [message, hint === '' ? '' : `Hint: ${hint}`])

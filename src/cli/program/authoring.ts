@@ -3,6 +3,7 @@ import type { ArchiveCommand } from '../commands/archive.ts'
 import type { AuthorCommand } from '../commands/author.ts'
 import type { CheckCommand } from '../commands/check.ts'
 import type { DefendCommand } from '../commands/defend.ts'
+import type { IncidentCommand } from '../commands/incident.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
 import { createHelpFooter } from './help-examples.ts'
@@ -14,20 +15,24 @@ import type { EditionsCommand } from '../commands/editions.ts'
 export function addAuthoringCommands(program: Command, done: Done): void {
   program
     .command('check')
-    .summary('prove that lessons work')
+    .summary('check that lessons work')
     .description(
-      'Proves lessons on every seed: the starter fails, each step and the solution pass, and each mutant fails the checks that it names and shows its hint.',
+      'Checks lessons on every seed: the starter must fail, each step and the solution must pass, and each mutant (a solution with one deliberate mistake) must fail the checks that it lists and show its hint.',
     )
-    .argument('[path...]', 'lessons or parts, by their folders or their names (default: the whole course)')
+    .argument('[path...]', 'lessons or parts, by folder or by name (default: the whole course)')
     .option(...JSON_OPTION)
-    .option('--seeds <list>', "use these seeds instead of the lesson's, such as 1,2,3", asSeeds)
+    .option(
+      '--seeds <list>',
+      "use these random seeds instead of the lesson's, such as 1,2,3; each gives one repeatable run",
+      asSeeds,
+    )
     .option('--mutant <name>', 'check only this mutant; in a drill or an exam, these tasks, separated by commas')
     .addOption(new Option('--solution', 'check only the solution').conflicts('mutant'))
     .addOption(new Option('--steps', 'check only the solutions of the steps').conflicts(['mutant', 'solution', 'only']))
     .addOption(
       new Option(
         '--withheld <folder>',
-        "also prove that the solution passes this folder's withheld checks, on its seeds",
+        "also verify that the solution passes this folder's withheld checks, on its seeds",
       ).conflicts(['mutant', 'only', 'seeds']),
     )
     .addOption(
@@ -39,15 +44,15 @@ export function addAuthoringCommands(program: Command, done: Done): void {
         'withheld',
       ]),
     )
-    .option('--quick', 'check each step and mutant on one seed instead of all')
+    .option('--quick', 'check each step and mutant on one random seed, which is faster')
     .addOption(
       new Option('--named-checks', 'run only the checks that each mutant names, on one seed').conflicts([
         'fix',
         'only',
       ]),
     )
-    .option('--learner', 'show what a learner with the starter reads')
-    .option('--fix', 'write which checks each mutant fails and which are guards')
+    .option('--learner', 'show what a learner sees with the starter code')
+    .option('--fix', 'update the lesson: record which checks each mutant fails, and which the starter passes (guards)')
     .option('--to-diffs', "first rewrite the mutants' whole files as diffs against the solution")
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')
     .option('--no-cache', 'run everything, including what has not changed since it last passed')
@@ -88,12 +93,12 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .command('editions')
     .summary("show or adopt newer editions of a course's built-in lessons")
     .description(
-      'A course keeps the edition of the built-in lessons with which it was made. This lists what newer editions change, and can adopt them.',
+      'A course stays on the edition of the built-in lessons that it was created with. This command lists what newer editions change, and can adopt them.',
     )
-    .argument('[lesson...]', 'only these lessons, by their names')
+    .argument('[lesson...]', 'only these lessons, by name')
     .option('--course <folder>', 'your course', '.')
     .option('--diff', 'show every changed line')
-    .option('--adopt', 'record the latest edition in course.yaml')
+    .option('--adopt', 'switch to the latest edition, by updating course.yaml')
     .addHelpText('after', createHelpFooter('editions'))
     .action(async (lessons: string[], options: EditionsCommand) =>
       done((await import('../commands/editions.ts')).editionsCommand(lessons, options)),
@@ -102,14 +107,12 @@ export function addAuthoringCommands(program: Command, done: Done): void {
   const make = program
     .command('new')
     .summary('create a course, a part, a lesson or a mutant')
-    .description(
-      'Writes the files of something new, which works as it stands. docs/teaching/AUTHORING.md explains them.',
-    )
+    .description('Creates a course, part, lesson or mutant from a working template (docs/teaching/AUTHORING.md).')
     .addHelpText('after', createHelpFooter('new'))
   make
     .command('course')
     .description('Creates a course: a folder with lessons/, its first part and a lesson that runs.')
-    .argument('<dir>', 'the folder, new or not; . is this one')
+    .argument('<dir>', 'a new or existing folder; . for the current one')
     .argument('<title>', 'the title of the course, and of its first part')
     .option('--from <part...>', 'start with these built-in parts instead; `faultline` stands for all of them')
     .action(async (dir: string, title: string, { from }: { from?: string[] }) =>
@@ -119,7 +122,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .command('part')
     .description('Adds a part to a course.')
     .argument('<title>', 'its title')
-    .option('--course <folder>', 'the folder of the parts', 'lessons')
+    .option('--course <folder>', 'the folder that contains the parts', 'lessons')
     .action(async (title: string, { course }: { course: string }) =>
       done(await (await import('../commands/new.ts')).newPart(title, course)),
     )
@@ -133,18 +136,18 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     )
   make
     .command('mutant')
-    .description('Adds a usual wrong solution to a lesson: a copy of the solution, for you to make one mistake in.')
+    .description('Adds a mutant to a lesson: a copy of the solution in which you make one common mistake.')
     .argument('<lesson>', 'the folder of the lesson')
-    .argument('<name>', 'what is wrong with it, such as "no timeout"')
+    .argument('<name>', 'the mistake, such as "no timeout"')
     .action(async (lesson: string, name: string) =>
       done(await (await import('../commands/new.ts')).newMutant(lesson, name)),
     )
 
   program
     .command('author')
-    .summary('write a lesson beside its page and its verdicts')
+    .summary('write a lesson with a live preview and check results')
     .description(
-      'Opens the page of a lesson in the browser, with the verdict on the starter, the solution and each mutant. Each save shows at once,\nand checks again only what it can have changed.',
+      'Previews a lesson in the browser, with the check results for the starter, the solution and each mutant.\nSaving a file updates the preview and reruns only the checks that it may affect.',
     )
     .argument('<lesson>', 'the folder or the name of the lesson')
     .addOption(
@@ -161,14 +164,14 @@ export function addAuthoringCommands(program: Command, done: Done): void {
 
   program
     .command('import')
-    .summary('make a course of one that was written for TutorialKit')
+    .summary('import a course written for TutorialKit')
     .description(
-      'Turns a course from elsewhere into lessons, and lists what cannot be carried over (docs/teaching/AUTHORING.md).',
+      'Converts a course from another tool into lessons, and lists what cannot be imported (docs/teaching/AUTHORING.md).',
     )
     .addHelpText('after', createHelpFooter('import'))
     .command('tutorialkit')
     .description('Imports a TutorialKit course: its texts, files and solutions.')
-    .argument('<dir>', 'the folder of the course, in which src/ is')
+    .argument('<dir>', "the course's folder, which contains src/")
     .option('--out <folder>', 'where the new course goes; the folder must be empty or new', 'imported-course')
     .action(async (dir: string, options: { out: string }) =>
       done(await (await import('../commands/import.ts')).importTutorialKit(dir, options)),
@@ -176,15 +179,15 @@ export function addAuthoringCommands(program: Command, done: Done): void {
 
   program
     .command('mutate')
-    .summary('find wrong solutions that pass')
+    .summary("find mistakes that a lesson's checks miss")
     .description(
-      'Derives wrong solutions from the right one of a lesson (a dropped timeout, a swallowed exception, an inverted condition, ...) and lists those that pass all checks.',
+      "Generates mutants, which are copies of a lesson's solution with one mistake each (a dropped timeout, a swallowed exception, an inverted condition, ...), and lists those that pass all checks.",
     )
     .argument('<lesson>', 'the folder or the name of the lesson')
-    .option('--most <n>', 'how many wrong solutions to try (default: 100, or all with --check)', asCount)
-    .option('--only <text...>', 'try only those whose names contain one of these, such as a file or a function')
-    .option('--check', 'fail if one passes that mutants/harmless.yaml does not explain')
-    .option('--errors', 'try only mistakes on the error path')
+    .option('--most <n>', 'how many mutants to try (default: 100, or all with --check)', asCount)
+    .option('--only <text...>', 'try only mutants whose names contain one of these, such as a file or function')
+    .option('--check', 'fail if a mutant passes and is not listed in mutants/harmless.yaml')
+    .option('--errors', 'try only mistakes in error handling')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
     .option(...JSON_OPTION)
     .addHelpText('after', createHelpFooter('mutate'))
@@ -194,15 +197,29 @@ export function addAuthoringCommands(program: Command, done: Done): void {
 
   program
     .command('defend')
-    .summary("print a project's challenges")
-    .description('Draws a defence from a project that passes a lesson, and prints its challenges with their proofs.')
+    .summary("print challenges that test a learner's grasp of their own code")
+    .description('Prints challenges, with answers, that test whether a learner understands their passing project.')
     .argument('<dir>', 'the project: a folder or a .zip')
     .requiredOption('--lesson <lesson>', 'the folder or the name of the lesson')
-    .option('--seed <text>', 'chooses the challenges (default: 1)')
-    .option('--count <n>', 'how many to draw (default: 10)', asCount)
+    .option('--seed <text>', 'the same seed selects the same challenges (default: 1)')
+    .option('--count <n>', 'how many challenges to generate (default: 10)', asCount)
     .option(...JSON_OPTION)
     .addHelpText('after', createHelpFooter('defend'))
     .action(async (dir: string, options: DefendCommand) =>
       done(await (await import('../commands/defend.ts')).defendCommand(dir, options)),
+    )
+
+  program
+    .command('incident')
+    .summary("print incidents that could happen in a learner's own project")
+    .description('Prints incidents for a passing project: a release with a hidden mistake, its trigger, and the proof.')
+    .argument('<dir>', 'the project: a folder or a .zip')
+    .requiredOption('--lesson <lesson>', 'the folder or the name of the lesson')
+    .option('--seed <text>', 'the same seed selects the same incidents (default: 1)')
+    .option('--count <n>', 'how many incidents to generate, each with a different cause (default: 1)', asCount)
+    .option(...JSON_OPTION)
+    .addHelpText('after', createHelpFooter('incident'))
+    .action(async (dir: string, options: IncidentCommand) =>
+      done(await (await import('../commands/incident.ts')).incidentCommand(dir, options)),
     )
 }

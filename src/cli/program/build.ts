@@ -10,11 +10,11 @@ import type { Done } from './shared.ts'
 export function addBuildCommand(program: Command, done: Done): void {
   program
     .command('build')
-    .summary('make the site of a course, or an autograder for a lesson')
+    .summary('build the site for a course, or an autograder for a lesson')
     .description(
-      'Makes a site for the lessons of a course, with its name and colour (lessons/course.yaml). It needs no network, and any static host can serve it.',
+      'Builds a site for the lessons of a course, with its name and colour (lessons/course.yaml). It needs no network, and any static host can serve it.',
     )
-    .argument('[course]', 'the folder that holds lessons/', '.')
+    .argument('[course]', 'the folder that contains lessons/', '.')
     .option(
       '--out <path>',
       'where the result goes; the files of an earlier build are replaced ' +
@@ -23,7 +23,7 @@ export function addBuildCommand(program: Command, done: Done): void {
     .addOption(
       new Option(
         '--lms <kind>',
-        "make a zip for a learning platform such as Moodle instead, which gets the learners' results",
+        "instead, build a zip for a learning platform such as Moodle, which then receives the learners' results",
       )
         .choices(['scorm', 'cmi5'])
         .conflicts('open'),
@@ -41,24 +41,24 @@ export function addBuildCommand(program: Command, done: Done): void {
     .addOption(
       new Option(
         '--allow-platform <url>',
-        'let zips made with --hosted-at open the site from this platform; repeatable',
+        'let zips made with --hosted-at open the site from this platform; can be repeated',
       )
         .argParser((url, before: string[] = []) => [...before, url])
         .conflicts('lms'),
     )
     .option('--solutions', 'let learners see the solutions, even if the course is for a class')
     .option('--no-solutions', 'leave out the solutions, even if the course is for self-study')
-    .option('--everything', 'include PostgreSQL, the runtime for models and the other parts that no lesson needs')
-    .option('--local', 'for this machine only: faster, but visitors from elsewhere would download more')
+    .option('--everything', 'include PostgreSQL, the ML runtime and the other components that no lesson needs')
+    .option('--local', 'for previews on this machine: builds faster, but visitors would download more')
     .option('--open', 'serve it on this machine and open it, until you press Ctrl-C')
     .addOption(
-      new Option('--autograder [platform]', 'make an autograder for one lesson instead (docs/teaching/LMS.md)')
+      new Option('--autograder [platform]', 'build an autograder for one lesson instead (docs/teaching/LMS.md)')
         .choices(PLATFORMS)
         .preset('gradescope')
         .conflicts(['lms', 'perLesson', 'hostedAt', 'allowPlatform', 'solutions', 'everything', 'local', 'open']),
     )
-    .option('--lesson <dir>', 'with --autograder: the lesson to grade, by its folder or its name')
-    .option('--withheld <folder>', 'with --autograder gradescope: checks and seeds that learners do not get')
+    .option('--lesson <dir>', 'with --autograder: the lesson to grade, by folder or by name')
+    .option('--withheld <folder>', 'with --autograder gradescope: checks and seeds hidden from learners')
     .option('--download-from <url>', 'with --autograder github or classroom50: where you will publish the grader')
     .addHelpText('after', createHelpFooter('build'))
     .action(async (dir: string, options: BuildCommand & Partial<AutograderOptions>) => done(await build(dir, options)))

@@ -17,19 +17,23 @@ export function addGradingCommands(program: Command, done: Done): void {
     )
     .argument('<dir>', 'the project: the folder with its compose.yaml')
     .option(...JSON_OPTION)
-    .option('--lesson <dir>', 'use the checks, seeds and outside world of this lesson instead of DIR/checks')
+    .option('--lesson <dir>', "use this lesson's checks, seeds and external services instead of DIR/checks")
     .addOption(
       new Option('--checks <folder>', 'run the tests in this folder of DIR instead of checks/').conflicts('lesson'),
     )
     .addOption(new Option(BEFORE[0], BEFORE[1]).argParser(BEFORE[2]).conflicts('lesson'))
-    .option('--seeds <list>', 'seeds for checks that name none, such as 1,2,3', asSeeds)
+    .option(
+      '--seeds <list>',
+      'random seeds for checks that specify none, such as 1,2,3; each gives one repeatable run',
+      asSeeds,
+    )
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')
     .option(
       '--random-runs <n>',
-      'how many runs with random faults a check makes that judges objectives (default: 20)',
+      'how many random-fault runs each check of service level objectives makes (default: 20)',
       asCount,
     )
-    .option('--locate', 'find the function or line in which a change makes the failed checks pass')
+    .option('--locate', 'find the function or line that causes the failed checks')
     .option(
       '--bisect',
       'find the point of no return of each failed check: the last moment from which it could still have passed',
@@ -51,22 +55,22 @@ export function addGradingCommands(program: Command, done: Done): void {
       'the download from Canvas or Moodle, a folder of such downloads, or a folder with a folder or a file for each learner',
     )
     .requiredOption('--out <folder>', 'where the results go; work that is already graded there is not graded again')
-    .option('--course <folder>', 'the course whose lessons they are for', '.')
-    .option('--lesson <dir>', 'all submissions are for this lesson, given by its folder or its name')
+    .option('--course <folder>', 'the course that the submissions are for', '.')
+    .option('--lesson <dir>', 'all submissions are for this lesson, given by folder or by name')
     .option(
       '--withheld <folder>',
-      'a folder with grading.yaml (deadlines, penalties, extensions, overrides) and with checks that learners do not get',
+      'a folder with grading.yaml (deadlines, penalties, extensions, overrides) and with checks hidden from learners',
     )
-    .option('--no-proof', "do not try the withheld checks and seeds on the lesson's solution")
+    .option('--no-proof', "do not first verify that the lesson's solution passes the --withheld checks")
     .option(
       '--gradebook <file>',
       'fill in this gradebook or worksheet from Canvas or Moodle (CSV, .xlsx or .ods), for you to import again',
     )
     .option('--column <name>', "the assignment's name in the gradebook, if it is not the lesson's title")
-    .option('--out-of <points>', "the assignments' maximum in the gradebook, where its file does not say it", asPoints)
+    .option('--out-of <points>', "the assignments' maximum in the gradebook, if the file does not include it", asPoints)
     .option(
       '--roster <file>',
-      'a table of the class, with names and with addresses or logins; can be repeated',
+      'a class list with names, and email addresses or logins; can be repeated',
       collectRepeated,
     )
     .option(
@@ -74,17 +78,17 @@ export function addGradingCommands(program: Command, done: Done): void {
       "when learners submitted: Moodle's grading worksheet, or a table of your own; can be repeated",
       collectRepeated,
     )
-    .option('--trust-file-times', 'apply penalties by the times of the files, which copying changes')
+    .option('--trust-file-times', 'base late penalties on file timestamps, although copying changes them')
     .addOption(
       new Option(
         '--seconds <n>',
-        'how much processor time the checks of one submission may use; each run with random faults adds a second',
+        'how much CPU time the checks of one submission may use; each run with random faults adds a second',
       )
         .argParser(asCount)
         .default(300),
     )
     .addOption(
-      new Option('--random-runs <n>', 'how many runs with random faults a check makes that judges objectives')
+      new Option('--random-runs <n>', 'how many random-fault runs each check of service level objectives makes')
         .argParser(asCount)
         .default(GRADED_RUNS),
     )
@@ -93,8 +97,8 @@ export function addGradingCommands(program: Command, done: Done): void {
       'how many submissions are graded at a time (default: one per core, and per 2 GB of memory)',
       asCount,
     )
-    .option('--locate', 'find the function in which each learner went wrong, and group them by it in the report')
-    .option('--shard <i/n>', 'grade only this part of them, such as 2/8', asShard)
+    .option('--locate', "find the function with each learner's mistake, and group learners by it in the report")
+    .option('--shard <i/n>', 'grade only one share of the submissions: 2/8 is the second of eight', asShard)
     .option('--json', 'print {"out","learners","results","unclear","unused","missing","problems"}')
     .addHelpText('after', createHelpFooter('grade'))
     .action(async (dir: string, options: GradeCommand) =>

@@ -5,7 +5,7 @@ const GROUPS: Record<string, string[]> = {
   'Run your own project:': ['open', 'doctor', 'run', 'test', 'host', 'kubectl', 'exec', 'export', 'pack'],
   'Find its bugs:': ['swarm', 'explore', 'chaos', 'promtool'],
   'Write and publish a course:': [
-    ...['new', 'lessons', 'author', 'check', 'mutate', 'defend'],
+    ...['new', 'lessons', 'author', 'check', 'mutate', 'defend', 'incident'],
     ...['build', 'archive', 'editions', 'import'],
   ],
   'Grade a class:': ['grade', 'issuer', 'certify', 'verify'],

@@ -37,7 +37,7 @@ export const BEFORE = [
 ] as const
 const SETUP = [
   '--setup <text>',
-  'a request to send once before anything is tried: "POST http://localhost:8001/seed [BODY]"; can be repeated',
+  'a request to send once before the search starts: "POST http://localhost:8001/seed [BODY]"; can be repeated',
   collectRepeated,
 ] as const
 const HEADER = [
@@ -50,12 +50,12 @@ const HEADER = [
 export function addProjectCommands(program: Command, done: Done): void {
   program
     .command('run')
-    .summary('run the services of a project, without a page')
+    .summary('run the services of a project, without a browser')
     .description(
       'Runs the services of a project (DIR/compose.yaml) in virtual time, as fast as possible, and shows their output.',
     )
     .argument('<dir>', 'the project: the folder with its compose.yaml')
-    .option('--seed <n>', 'the seed of the run', asSeed, 1)
+    .option('--seed <n>', 'the random seed; the same seed repeats the same run', asSeed, 1)
     .addOption(
       new Option('--for <duration>', 'how much virtual time to run, such as 60s, 10m or 1h30m')
         .argParser(asDuration)
@@ -86,7 +86,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .command('doctor')
     .summary('list everything in a project that will not run, or will differ from Docker')
     .description(
-      "Reads a project's Compose file, packages and code, starts the services that can start, and lists everything that will not run or will differ from Docker, each with its way out.",
+      "Reads a project's Compose file, packages and code, starts the services that can start, and lists everything that will not run or will differ from Docker, each with a suggested fix.",
     )
     .argument('<dir>', 'the project: the folder with its compose.yaml')
     .addOption(
@@ -94,7 +94,7 @@ export function addProjectCommands(program: Command, done: Done): void {
         .argParser(asDuration)
         .default(45e9, '45s'),
     )
-    .option('--no-start', 'only read the project')
+    .option('--no-start', 'only read the project; start no services')
     .option(
       '--before <text>',
       "run a command in a service's container before its program, as with `run`",
@@ -110,7 +110,7 @@ export function addProjectCommands(program: Command, done: Done): void {
   withHostOptions(program.command('host'))
     .summary('run the services of a project with real ports, in real time')
     .argument('<dir>', 'the project: the folder with its compose.yaml')
-    .option('--lesson <dir>', 'let the outside world of this lesson respond for hosts that no service provides')
+    .option('--lesson <dir>', "use this lesson's simulated external services for hosts that no service provides")
     .addHelpText('after', createHelpFooter('host'))
     .action(async (dir: string, options: HostCommand & { lesson?: string }) => {
       const world =
@@ -133,14 +133,14 @@ export function addProjectCommands(program: Command, done: Done): void {
 
   program
     .command('kubectl')
-    .summary('run kubectl in the cluster of a running host')
+    .summary('run kubectl in the cluster that `faultline host` is running')
     .description(
-      "Runs a kubectl command in the cluster that `faultline host DIR` is running, with the folder's present files.\nEverything after DIR goes to kubectl, and its exit code is this command's.",
+      "Runs a kubectl command in the cluster that `faultline host DIR` is running, with the folder's current files.\nEverything after DIR goes to kubectl, and its exit code is this command's.",
     )
-    .argument('<dir>', 'the project, as given to the host')
+    .argument('<dir>', 'the folder that you passed to `faultline host`')
     .argument('[arguments...]', 'such as get pods; paths are relative to the project')
     .addOption(
-      new Option('--control <port>', "the host's port, if it has printed another")
+      new Option('--control <port>', 'the port that `faultline host` printed, if not the default')
         .argParser(asPort)
         .default(DEFAULT_CONTROL),
     )
@@ -172,7 +172,7 @@ export function addProjectCommands(program: Command, done: Done): void {
 
   program
     .command('export')
-    .summary('write a lesson or project for Docker on your own machine')
+    .summary('export a lesson or project to run with Docker on your machine')
     .description(
       'Writes a lesson (its starter) or a project to a folder that runs with docker compose: real images, toxiproxy between the services, and the checks for pytest. A cluster is written for kubectl instead.',
     )
@@ -190,24 +190,24 @@ export function addProjectCommands(program: Command, done: Done): void {
     .command('swarm')
     .summary('inject random faults into a project')
     .description(
-      'Looks for what breaks in a project. It aims faults by rules that hold for any system. With --seeds or a swarm.yaml, it injects\nrandom faults instead, with a different schedule for each seed.',
+      'Looks for what breaks in a project. By default, it injects targeted faults and checks general rules that any system should follow. With --seeds or a swarm.yaml, it injects\nrandom faults instead, with a different schedule for each seed.',
     )
     .argument('<dir>', 'the folder of the project')
     .addOption(
-      new Option('--strategy <name>', 'aim faults by the general rules, or inject random ones for each seed').choices([
-        'rules',
-        'random',
-      ]),
+      new Option(
+        '--strategy <name>',
+        'inject targeted faults and check the general rules, or inject random faults for each seed',
+      ).choices(['rules', 'random']),
     )
     .addOption(
-      new Option('--seeds <range>', 'the seeds, such as 1..1000 or 1,2,3')
+      new Option('--seeds <range>', 'random seeds, such as 1..1000 or 1,2,3; each gives one repeatable run')
         .argParser(asSeedRanges)
         .default(asSeedRanges('1..100'), '1..100'),
     )
     .option('--checks <folder>', 'take the requests from the tests in this folder of DIR instead of from checks/')
-    .option('--verify', 'run each seed again in a fresh process, and compare the logs')
+    .option('--verify', 'run each seed again in a fresh process, and check that the same events happen')
     .addOption(
-      new Option('--in <browser>', 'run each seed again in this browser instead').choices(['chromium', 'firefox']),
+      new Option('--in <browser>', 'like --verify, but rerun in this browser').choices(['chromium', 'firefox']),
     )
     .option('--json', 'print {"seeds","failures","findings","list",...}')
     .option(
@@ -227,7 +227,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option('--junit <file>', 'write a report as JUnit XML, for CI')
     .option(
       '--time <duration>',
-      'the real time for a search by the general rules, including the start of the lab (default: 90s after the start)',
+      "the real-time limit for --strategy rules, including the lab's start-up (default: 90s after start-up)",
       asDuration,
     )
     .option('--jobs <n>', 'how many sandboxes run at a time', asCount)
@@ -242,7 +242,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .command('explore')
     .summary('try every crash and every order of messages')
     .description(
-      'From one moment on, kills each service at each of its scheduling points, delivers messages in every order, and looks for what breaks.',
+      'Crashes each service at every point where it can be interrupted, delivers messages in every order, and looks for what breaks. Each combination is called a branch.',
     )
     .argument('<dir>', 'the folder of the project')
     .addOption(
@@ -250,26 +250,26 @@ export function addProjectCommands(program: Command, done: Done): void {
         .argParser(asDuration)
         .default(2e9, '2s'),
     )
-    .option('--crashes <n>', 'the most crashes in one branch', asAmount, 1)
-    .option('--reorders <n>', 'the most reorderings in one branch', asAmount, 1)
+    .option('--crashes <n>', 'the most crashes in one branch (run)', asAmount, 1)
+    .option('--reorders <n>', 'the most messages delivered out of order in one branch', asAmount, 1)
     .addOption(
       new Option('--restart <duration>', 'how often a supervisor looks for crashed services and restarts them')
         .argParser(asDuration)
         .default(5e8, '500ms'),
     )
-    .option('--most <n>', 'the most branches to try', asCount, 500)
+    .option('--most <n>', 'the most branches (runs) to try', asCount, 500)
     .option('--first', 'stop at the first failing branch')
     .option(
       '--request <text>',
-      'a request to send at that moment, instead of those in explore.yaml: "POST http://orders:8001/x [BODY] [@100ms]"; can be repeated',
+      'a request to send when exploration starts, instead of those in explore.yaml: "POST http://orders:8001/x [BODY] [@100ms]"; can be repeated',
       collectRepeated,
     )
     .option(...HEADER)
     .option(...BEFORE)
     .option(...SETUP)
     .option(...SEARCH_KUBECTL)
-    .option('--bisect', 'find the point of no return of each finding: the last moment from which nothing had to break')
-    .option('--seed <n>', 'the seed of the run', asSeed, 1)
+    .option('--bisect', "find each finding's point of no return: the last moment at which it was avoidable")
+    .option('--seed <n>', 'the random seed; the same seed repeats the same run', asSeed, 1)
     .option('--json', 'print {"branches","failing","pruned","left","covered","list",...}')
     .option(
       '--out <folder>',
@@ -288,9 +288,9 @@ export function addProjectCommands(program: Command, done: Done): void {
     .description('Runs a Chaos Toolkit experiment on a project, in virtual time.')
     .argument('<experiment>', 'the experiment, as YAML or JSON')
     .argument('<dir>', 'the folder of the project')
-    .option('--seed <n>', 'the seed of the run', asSeed, 1)
-    .option('--json', 'print the journal, as chaoslib writes it')
-    .option('--journal <file>', 'write the journal to this file')
+    .option('--seed <n>', 'the random seed; the same seed repeats the same run', asSeed, 1)
+    .option('--json', "print the results as JSON, in Chaos Toolkit's journal format")
+    .option('--journal <file>', 'write the results (the journal) to this file')
     .option(...CLUSTER_OPTION)
     .addHelpText('after', createHelpFooter('chaos'))
     .action(async (experiment: string, dir: string, options: ChaosCommand) =>
@@ -300,7 +300,7 @@ export function addProjectCommands(program: Command, done: Done): void {
   program
     .command('promtool')
     .summary('test alerting rules')
-    .description("Does what Prometheus' own promtool does with unit tests for rules (docs/projects/SERVERS.md).")
+    .description('Runs unit tests for Prometheus rules, as promtool does (docs/projects/SERVERS.md).')
     .addHelpText('after', createHelpFooter('promtool'))
     .command('test')
     .description('Runs unit tests.')
@@ -318,11 +318,11 @@ export function addProjectCommands(program: Command, done: Done): void {
     .addHelpText('after', createHelpFooter('pack'))
   pack
     .command('list')
-    .description('Names all packs, with their versions.')
+    .description('Lists all packs, with their versions.')
     .action(async () => done((await import('../commands/pack.ts')).listPacks()))
   pack
     .command('add')
-    .description('Confirms that packs are here. All are part of the sandbox, so nothing is fetched.')
+    .description('Confirms that packs are installed. All are part of the sandbox, so nothing is downloaded.')
     .argument('<name...>', 'such as numpy')
     .action(async (names: string[]) => done((await import('../commands/pack.ts')).addPacks(names)))
   pack
@@ -340,7 +340,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .argument('<dir>', 'the folder; it stays unchanged, whatever the command writes')
     .argument('<command...>', 'python, or a command of an installed package')
     .showHelpAfterError('Put -- before the command: npx faultline exec DIR -- python -m pytest -q')
-    .option('--seed <n>', 'the seed for random numbers', asSeed, 1)
+    .option('--seed <n>', 'the random seed; the same seed gives the same numbers', asSeed, 1)
     .option('--json', 'print {"code","detail","stdout","stderr"}')
     .addHelpText('after', createHelpFooter('exec'))
     .action(async (dir: string, command: string[], options: ExecCommand) =>

@@ -28,16 +28,16 @@ const schoolCommand = (program: Command, name: string): Command =>
 
 const withGrading = (command: Command, asJobs: (text: string) => number): Command =>
   command
-    .argument('<course>', 'the folder that holds lessons/')
-    .option('--withheld <folder>', 'a folder with grading.yaml, and with checks and seeds that learners do not get')
+    .argument('<course>', 'the folder that contains lessons/')
+    .option('--withheld <folder>', 'a folder with grading.yaml, and with checks and seeds hidden from learners')
     .option('--jobs <n>', 'how many submissions are graded at a time (default: one per core, and per 2 GB)', asJobs)
     .addOption(
-      new Option('--seconds <n>', 'how much processor time the checks of one submission may use')
+      new Option('--seconds <n>', 'how much CPU time the checks of one submission may use')
         .argParser(asCount)
         .default(300),
     )
     .addOption(
-      new Option('--random-runs <n>', 'how many runs with random faults a check makes that judges objectives')
+      new Option('--random-runs <n>', 'how many random-fault runs each check of service level objectives makes')
         .argParser(asCount)
         .default(GRADED_RUNS),
     )
@@ -49,20 +49,20 @@ export function addSchoolCommands(program: Command, done: Done): void {
     .description(
       'Serves a course with accounts, classes and grading (docs/teaching/SCHOOL.md).\nIt uses an embedded database, or the PostgreSQL in DATABASE_URL.',
     )
-    .requiredOption('--data <folder>', 'where the school keeps its data')
+    .requiredOption('--data <folder>', 'where the school stores its data')
     .option('--port <n>', 'the port to listen on', asPort, 8080)
     .option('--host <address>', 'the network address to listen on; 0.0.0.0 for all', '127.0.0.1')
-    .option('--url <address>', 'where people reach the school, such as https://school.example', asSchoolAddress)
+    .option('--url <address>', "the school's public address, such as https://school.example", asSchoolAddress)
     .option('--trust-proxy <n>', 'how many proxies are in front of the school, each adding to X-Forwarded-For', asCount)
     .option('--metrics-port <n>', 'serve Prometheus metrics on this port, which should not be public', asPort)
-    .option('--backups <folder>', 'where the school keeps its backups (default: backups in the data folder)')
+    .option('--backups <folder>', 'where the school stores its backups (default: backups in the data folder)')
     .option('--solutions', 'let learners see the solutions')
-    .option('--owner-link', 'print a link that makes an owner, even if the school has one')
+    .option('--owner-link', 'print a link for becoming an owner, even if the school already has one')
     .option(
       '--dry-run',
-      'only say what this course and this version would do to the school’s grades, drafts and running exams',
+      'only report how this course and this version would affect the school’s grades, drafts and running exams',
     )
-    .option('--agree <code>', 'agree to the changes of grades that the school has listed with this code')
+    .option('--agree <code>', 'accept the grade changes that the school listed with this code')
     .option('--renamed <old=new...>', 'move a renamed lesson’s grades, rules and drafts to its new id')
     .addHelpText('after', createHelpFooter('serve'))
     .action(async (course: string, options: ServeCommand) =>
@@ -70,8 +70,8 @@ export function addSchoolCommands(program: Command, done: Done): void {
     )
 
   withGrading(schoolCommand(program, 'worker'), asCount)
-    .summary('grade for a school on another machine')
-    .description('Grades the submissions of the school whose PostgreSQL is in DATABASE_URL. Give it the same course.')
+    .summary("grade a school's submissions on an extra machine")
+    .description('Grades the submissions of the school whose PostgreSQL is in DATABASE_URL. Use the same course.')
     .addHelpText('after', createHelpFooter('worker'))
     .action(async (course: string, options: WorkerCommand) =>
       done(await (await import('../commands/serve.ts')).workerCommand(course, options)),

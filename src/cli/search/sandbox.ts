@@ -56,7 +56,7 @@ export class SearchSandbox {
   }
 
   dispose(): void {
-    this.#gone ??= new Error('the sandbox has been let go')
+    this.#gone ??= new Error('the sandbox has been shut down')
     clearTimeout(this.#running?.watchdog)
     this.#child.kill('SIGKILL')
   }

@@ -89,7 +89,7 @@ export const listSetUpSteps = ({ before = [] }: ScenarioOptions, written: Writte
 
 export const noRequests = (dir: string, name: ScenarioFile): UsageError =>
   new UsageError(
-    `no requests for the lab of ${dir}: give --request "GET http://SERVICE:PORT/PATH", write ${path.join(dir, name)}, or checks (docs/projects/EXPLORE.md)`,
+    `no requests for the lab of ${dir}: pass --request "GET http://SERVICE:PORT/PATH", write ${path.join(dir, name)}, or add checks (docs/projects/EXPLORE.md)`,
   )
 
 function readHeader(text: string) {

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import type { Journal } from '../../checks/chaos/journal.ts'
 import { runExperiment } from '../../checks/chaos/run.ts'
 import type { LabEvent } from '../../contract/events.ts'
@@ -25,10 +26,7 @@ const MAX_RUNS = 150
 type Tell = (progress: unknown) => void
 
 /** Lets a message go out, because it also serves as a heartbeat. */
-const flush = (): Promise<void> =>
-  new Promise((resolve) => {
-    setImmediate(resolve)
-  })
+const flush = (): Promise<void> => setImmediate()
 
 /** Handles the calls in messages.ts. */
 export class Searcher {

@@ -1,4 +1,5 @@
 import type * as z from 'zod/mini'
+import { NOTHING_SUCCEEDS } from '../../checks/scenario/reach.ts'
 import type { Injected, Schedule } from '../../checks/scenario/schedule.ts'
 import { toWorldSeed, type SeedRun } from '../../checks/search/swarm.ts'
 import { nameCause } from '../../checks/scenario/violation.ts'
@@ -46,7 +47,7 @@ export async function searchSeeds(
   const findings = new Map<string, Finding>()
   const progress = new Progress(json, () => `${drawn.size} of ${seeds.length} seeds, ${failing.size} failing`)
   const tell = (news: SeedNews): void => {
-    if (news.kind === 'found') {
+    if (news.kind === 'found' && news.finding.cause !== NOTHING_SUCCEEDS) {
       const { finding } = news
       if (finding.seed <= (findings.get(finding.cause)?.seed ?? Infinity)) findings.set(finding.cause, finding)
     } else if (news.kind === 'run') {
@@ -65,7 +66,7 @@ export async function searchSeeds(
   )
   progress.clear()
   const failed = sortBySeed(failing.values())
-  // Some failures have no run to shrink, such as a lab in which no request succeeds.
+  // Reports show these as errors: a failure that did not happen again, and a lab in which no request succeeds.
   const unexplained = failed.filter(({ broken }) => !broken.some((violation) => findings.has(nameCause(violation))))
   return {
     drawn,

@@ -34,7 +34,7 @@ export async function verifyInProcesses(
 ): Promise<Mismatch[]> {
   const expected = Object.fromEntries([...runs].map(([seed, run]) => [seed, run.hash]))
   const again: z.infer<typeof verifiedSchema>[] = []
-  const progress = new Progress(json, () => `${again.length} of ${runs.size} seeds again`)
+  const progress = new Progress(json, () => `${again.length} of ${runs.size} seeds rerun`)
   const tell = (run: (typeof again)[number]): void => {
     again.push(run)
     progress.tick()
@@ -60,7 +60,7 @@ export async function verifyInBrowser(
   try {
     let done = 0
     const mismatches: Promise<Mismatch>[] = []
-    const progress = new Progress(json, () => `${done} of ${runs.size} seeds again in ${name}`)
+    const progress = new Progress(json, () => `${done} of ${runs.size} seeds rerun in ${name}`)
     const plays = backwards(runs).map((seed): [number, BrowserReplayRequest] => {
       const { hash, again } = runs.get(seed)!
       const { schedule, count } = again!

@@ -27,7 +27,7 @@ export function applyHunks(files: Readonly<Files>, hunks: readonly Hunk[]): File
 }
 
 function replaced(text: string | undefined, hunk: Hunk, before: string, after: string): string {
-  if (text === undefined) throw new PatchError(hunk, 'is not there')
+  if (text === undefined) throw new PatchError(hunk, 'does not exist')
   // With a line end in front of both, only whole lines match.
   const lines = `\n${text}`
   const at = lines.indexOf(`\n${before}`)

@@ -49,7 +49,7 @@ export function foldLines(lines: readonly DiffLine[], context: number): (DiffLin
 /** Returns the changes with three lines around each, or a remark that there are none. */
 export function listChanges(before: FileContent | null, after: FileContent | null): (DiffLine | Gap)[] {
   const lines = foldLines(diffLines(before, after), 3)
-  return lines.length > 0 ? lines : [{ sign: '⋯', text: 'No line differs.', number: 1 }]
+  return lines.length > 0 ? lines : [{ sign: '⋯', text: 'No lines differ.', number: 1 }]
 }
 
 function splitLines(file: FileContent | null): string[] {

@@ -32,13 +32,13 @@ export function readDiff(text: string, file: string, problems: SourceProblem[]):
       hunk = null
     } else if (empty === null || HEADER.test(line)) continue
     else if (line.startsWith('@@')) hunks.push((hunk = { ...empty }))
-    else if (hunk === null) return wrong(i, 'a line @@ is missing above this one')
-    else if (line.startsWith('\\')) return wrong(i, `${hunk.path} has to end with a line end`)
-    else if (!addLine(hunk, line)) return wrong(i, 'this line begins with neither a space, nor -, nor +')
+    else if (hunk === null) return wrong(i, 'an @@ line is missing above this line')
+    else if (line.startsWith('\\')) return wrong(i, `${hunk.path} must end with a newline`)
+    else if (!addLine(hunk, line)) return wrong(i, 'this line must begin with a space, - or +')
   }
   if (hunks.length === 0) return wrong(0, 'this diff changes nothing')
   const lost = hunks.find(({ before, after }) => before === '' && after !== null)
-  return lost ? wrong(0, `a change of ${lost.path} has no line that says where it belongs`) : hunks
+  return lost ? wrong(0, `a change to ${lost.path} has no context line to show where it belongs`) : hunks
 }
 
 /** The line on which one of a diff's `hunks` begins. */

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../contract/lesson.ts'
-import type { KeyPath, NameReader } from './name-reader.ts'
+import type { NameReader } from './name-reader.ts'
 import type { CourseSettings } from './schema.ts'
 
 /** What course.yaml says about the core path. The sets have the ids of lessons. */
@@ -12,11 +12,7 @@ export interface CorePath {
 }
 
 /** [D15] [D25] [D26] A mistake is reported, and its name is left out. */
-export function resolveCorePath(settings: CourseSettings, { lessons, named, report }: NameReader): CorePath {
-  const setOf = (names: readonly string[], ...at: KeyPath): Set<string> => {
-    const chosen = names.flatMap((name, i) => named(name, [...at, i]))
-    return new Set(lessons.filter((one) => chosen.includes(one)).map(({ id }) => id))
-  }
+export function resolveCorePath(settings: CourseSettings, { named, setOf, report }: NameReader): CorePath {
   const further = setOf(settings.further ?? [], 'further')
   const furtherBefore = Object.entries(settings.furtherBefore ?? {})
     .sort(([a], [b]) => b.localeCompare(a))
@@ -26,7 +22,7 @@ export function resolveCorePath(settings: CourseSettings, { lessons, named, repo
     const at = ['testOut', i]
     const [lesson, other] = named(name, at)
     if (lesson === undefined) continue
-    if (other !== undefined) report(at, `${name} is a part, not a lesson`, 'Name the lesson that tests all of it.')
+    if (other !== undefined) report(at, `${name} is a part, not a lesson`, 'Name the lesson that tests the whole part.')
     else if (further.has(lesson.id)) report(at, `${name} is further study`, 'Name a lesson of the core path.')
     else if (testOfPart.has(lesson.part.id))
       report(

@@ -65,6 +65,7 @@ function courseText(source: string | null, builtIn: string | null, lessons: read
         .map(([term, lessons]) => ({ ...term, id: slug(term.term), lessons })),
       openings: [...openings].map(([part, prose]) => ({ part, prose: explainTerms(prose, terms).prose })),
       objectives: Object.fromEntries(whole.map(({ id, objectives }) => [id, objectives])),
+      skills: Object.fromEntries(whole.flatMap(({ id, skills }) => (skills ? [[id, skills]] : []))),
     },
   }
 }

@@ -8,6 +8,7 @@ import { createNameReader } from './name-reader.ts'
 import { resolveOutline, type AvailableContent, type OutlineLesson, type OutlinePart } from './outline.ts'
 import { courseSchema, type CourseSettings } from './schema.ts'
 import { resolveShortCourse, type ShortCourse } from './short-course.ts'
+import { resolveSkills, type CourseSkills } from './skills.ts'
 import { readYaml } from './yaml.ts'
 import { builtInEditions, folderInEdition } from './edition-folders.ts'
 import { recordedEditions, type EditionLookup } from './recorded-editions.ts'
@@ -25,6 +26,9 @@ export interface Course extends CorePath {
   lessons: CourseLesson[]
   parts: OutlinePart[]
   shortCourse: ShortCourse
+  /** [D31] The ids of the lessons on the on-call path. */
+  onCall: ReadonlySet<string>
+  skills: CourseSkills
   available: AvailableContent
   editionOf: EditionLookup
   /** Everything that is wrong in course.yaml. Their paths are relative to `folder`. */
@@ -67,16 +71,28 @@ export function readCourse(courseDir: string): Course {
   // The grader in an autograder comes without lessons.
   const builtIn = isFolder(BUILT_IN_LESSONS) ? contentsOf(BUILT_IN_LESSONS) : { parts: [], lessons: [] }
   const editionOf = recordedEditions(settings, builtIn.lessons, lineOf, fatal)
+  let inEdition: string[] | undefined
   const available = {
     parts: { own: own.parts, builtIn: builtIn.parts },
-    lessons: { own: own.lessons, builtIn: builtIn.lessons.filter((id) => builtInEditions().has(editionOf(id), id)) },
+    lessons: {
+      own: own.lessons,
+      // This reads the archives of all built-in lessons, which a course may have no use for.
+      get builtIn(): string[] {
+        return (inEdition ??= builtIn.lessons.filter((id) => builtInEditions().has(editionOf(id), id)))
+      },
+    },
   }
   const isListed = data ? data.parts !== undefined : /^["']?parts["']?\s*:/m.test(text)
   const course = { folder, settings, isListed, available, editionOf }
   const misnamed: SourceProblem[] = []
   const pathsOf = (lessons: CourseLesson[]) => {
     const reader = createNameReader(lessons, lineOf, misnamed)
-    return { ...resolveCorePath(settings, reader), shortCourse: resolveShortCourse(settings, reader) }
+    return {
+      ...resolveCorePath(settings, reader),
+      shortCourse: resolveShortCourse(settings, reader),
+      onCall: reader.setOf(settings.onCall ?? [], 'onCall'),
+      skills: resolveSkills(settings, reader),
+    }
   }
   if (settings.parts === undefined) {
     if (settings.drafts) fatal.push({ ...DRAFTS_ALONE, line: lineOf('drafts') })

@@ -24,7 +24,7 @@ const MESSAGE = /^\s*(?!loop|alt|opt|par|critical|break|rect|else|and)\w+--?>>\w
 export function findUnreadableLine(source: string, draw: NonNullable<MarkdownExtras['drawDiagram']>): number | null {
   const lines = source.split('\n')
   const whole = draw(source)
-  if (!whole.includes('<text')) throw new Error('nothing in it can be read')
+  if (!whole.includes('<text')) throw new Error('none of its lines can be parsed')
   if (!isSequence(source)) return null
   const at = lines.findIndex(
     (line, i) =>

@@ -76,7 +76,7 @@ export function findDrawProblems(files: Files, draw: Draw): SourceProblem[] {
                 file,
                 line: i + 1,
                 key: '',
-                message: `${found} names nothing that the lesson draws`,
+                message: `${found} does not match any name under \`draw\``,
                 help: `${near ? `Did you mean drawn_${near}? ` : ''}The lesson draws ${formatCodeList(names)}.`,
               }
             }),
@@ -90,7 +90,7 @@ export function findDrawProblems(files: Files, draw: Draw): SourceProblem[] {
       line: 1,
       key: '',
       message: `no learner gets the files in ${FOLDER}/${name}`,
-      help: `Call the folder like one of the values in draw: ${formatCodeList(values)}.`,
+      help: `Name the folder after one of the values in \`draw\`: ${formatCodeList(values)}.`,
     }))
   return [...wrong, ...unused]
 }

@@ -61,13 +61,13 @@ export function readEditableFiles(
   }
   if (editable === 'solution') {
     const help = 'Remove either `editable` or `locked`.'
-    if (data.locked) report(['locked'], 'every file that the solution leaves alone is locked already', help)
+    if (data.locked) report(['locked'], 'every file that the solution does not change is already locked', help)
     return {}
   }
   const given = Object.keys(layers.start)
   for (const [i, entry] of locked.entries()) {
     if (Object.hasOwn(layers.solution, entry))
-      report(['locked', i], `the solution changes ${entry}, so learners have to as well`, 'Remove it from `locked`.')
+      report(['locked', i], `the solution changes ${entry}, so it cannot be locked`, 'Remove it from `locked`.')
     else if (!given.some((path) => isLockedBy(path, entry))) {
       const near = findClosestName(entry, given)
       const help = near ? `Did you mean ${near}?` : 'Name a file or a folder of the starter.'

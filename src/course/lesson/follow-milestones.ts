@@ -27,10 +27,10 @@ export async function followMilestones(
   for (let [from, id] = [lesson.place, own.data?.continues]; id !== undefined;) {
     const found = await find(id, from)
     if (found === undefined) return refuse(`there is no lesson ${id}`)
-    if (seen.includes(id)) return refuse(`the milestones form a circle: ${[...seen, id].join(' continues ')}`)
+    if (seen.includes(id)) return refuse(`the milestones form a cycle: ${[...seen, id].join(' continues ')}`)
     const { place, files } = found
     const { data } = frontOf(files)
-    if (data === null) return refuse(`the frontmatter of ${id} has a mistake`, `Run \`faultline check ${place}\`.`)
+    if (data === null) return refuse(`the frontmatter of ${id} has an error`, `Run \`faultline check ${place}\`.`)
     if (data.continues === undefined && !data.project)
       return refuse(`${id} is not a milestone`, 'Add `project: true` to the frontmatter of the first milestone.')
     seen.push(id)

@@ -14,7 +14,7 @@ export const glossarySchema = z.strictObject({
   terms: z
     .array(
       z.strictObject({
-        term: text.describe('The term as the field writes it, such as "consumer group"'),
+        term: text.describe('The term as it is usually written, such as "consumer group"'),
         also: z.array(text).default([]).describe('Other forms in which a text uses it, such as its plural'),
         means: text.describe('What it means, in one to three sentences'),
       }),
@@ -34,7 +34,7 @@ export function readGlossary(source: string, problems: SourceProblem[]): Term[] 
           file: GLOSSARY,
           line: lineOf('terms', i),
           key: 'terms',
-          message: `"${form}" is explained twice`,
+          message: `"${form}" is defined twice`,
           help: 'Keep one of the two.',
         })
       seen.add(form)

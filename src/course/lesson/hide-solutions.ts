@@ -106,6 +106,7 @@ export interface SolutionLeak {
 
 /** Lessons about one framework share a few lines by chance. So much of a solution is no chance. */
 const TELLING_SHARE = 1 / 3
+const BETWEEN_WORDS = /\W+/
 
 /**
  * Returns a function that finds a lesson's solution in the `published` lessons, the fullest place first. `of`: how many
@@ -116,11 +117,10 @@ export function createLeakFinder(
 ): (lesson: Lesson) => { of: number; found: SolutionLeak[] } {
   const places = published.flatMap((loaded) => {
     const all = variantsOf(loaded)
-    const place = (name: SolutionLeak['place'], texts: string[]) => ({
-      lesson: loaded.lesson.id,
-      place: name,
-      text: joined(texts),
-    })
+    const place = (name: SolutionLeak['place'], texts: string[]) => {
+      const text = joined(texts)
+      return { lesson: loaded.lesson.id, place: name, text, words: new Set(text.split(BETWEEN_WORDS)) }
+    }
     const conditions = all.map(({ steps, predictions }) => JSON.stringify([steps, predictions]))
     return [
       place('text', [...all.flatMap(({ prose }) => prose.map(({ html }) => plainText(html))), ...conditions]),
@@ -135,9 +135,15 @@ export function createLeakFinder(
     ]
   })
   return (solved) => {
-    const wanted = solutionLines(solved)
+    // A line's first and last word may be part of a longer one in the text.
+    const wanted = solutionLines(solved).map((line) => ({ line, inner: line.split(BETWEEN_WORDS).slice(1, -1) }))
     const found = places
-      .map(({ lesson, place, text }) => ({ lesson, place, lines: wanted.filter((line) => text.includes(line)).length }))
+      .map(({ lesson, place, text, words }) => {
+        // Searching every text for every line would take seconds in a large course.
+        const possible = wanted.filter(({ inner }) => inner.every((word) => words.has(word)))
+        const isTelling = lesson === solved.id || possible.length >= TELLING_SHARE * wanted.length
+        return { lesson, place, lines: isTelling ? possible.filter(({ line }) => text.includes(line)).length : 0 }
+      })
       .filter(({ lesson, lines }) => lines > 0 && (lesson === solved.id || lines >= TELLING_SHARE * wanted.length))
     return { of: wanted.length, found: found.toSorted((a, b) => b.lines - a.lines) }
   }

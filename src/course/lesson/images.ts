@@ -27,8 +27,8 @@ export function placeImage(
   const written = pathOfImage(image)
   if (image.content.trim() === '')
     return {
-      message: `the image ${written} has no text for those who do not see it`,
-      help: 'Say between the brackets what it shows: ![Two services and a broker](images/map.png).',
+      message: `the image ${written} has no alt text`,
+      help: 'Describe the image between the brackets: ![Two services and a broker](images/map.png).',
     }
   const file = Object.hasOwn(images, written) ? images[written] : undefined
   if (file === undefined) {
@@ -37,7 +37,7 @@ export function placeImage(
     return {
       message: `there is no image ${written} in the lesson's folder`,
       help: /^https?:/.test(written)
-        ? "Save it in the lesson's folder: lessons work without a network."
+        ? "Save it in the lesson's folder: lessons must work offline."
         : `${near === null ? '' : `Did you mean ${near}? `}${names.length === 0 ? 'Put a PNG, JPEG, WebP, GIF, AVIF or SVG there, such as images/map.png' : `There are: ${formatCodeList(names)}`}.`,
     }
   }
@@ -53,7 +53,7 @@ export function placeImage(
     return null
   } catch {
     return {
-      message: `${written} is no image that a browser shows`,
+      message: `${written} is not in a supported image format`,
       help: 'Save it as PNG, JPEG, WebP, GIF, AVIF or SVG.',
     }
   }

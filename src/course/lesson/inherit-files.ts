@@ -49,7 +49,7 @@ export function inheritMilestoneFiles(
   for (const key of ['draw', 'sitting'] as const)
     if (data[key]) report('lesson.md', `a milestone cannot have \`${key}\``, 'Remove it.', lineOf(key))
   for (const path of Object.keys(own.start).filter((one) => Object.hasOwn(model, one))) {
-    const help = 'Learners bring their own version of it. Put the change into solution/, or give them another file.'
+    const help = 'Learners have their own version of this file. Put the change in solution/, or give them a new file.'
     report(`start/${path}`, `${path} belongs to the solution of an earlier milestone`, help)
   }
   for (const [file, text] of Object.entries(own.checks)) {

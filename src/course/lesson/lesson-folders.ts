@@ -4,10 +4,13 @@ import { decodeText } from '../../contract/decode-text.ts'
 
 const PASSED_OVER = /^(__pycache__|node_modules|\.pytest_cache|\.git|\.DS_Store|\.venv|faultline\.lock)$|\.pyc$/
 
+/** Whether a file or folder is one that tools leave behind. */
+export const isPassedOver = (name: string): boolean => PASSED_OVER.test(name)
+
 /** A folder's entries by name, without what tools leave behind. */
 export const listFolderEntries = (folder: string): Dirent[] =>
   readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => !PASSED_OVER.test(name))
+    .filter(({ name }) => !isPassedOver(name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 
 export const listSubfolders = (folder: string): string[] =>

@@ -52,7 +52,7 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
     const all =
       target.names.length > 0 ? formatCodeList(target.names.map((n) => `${kind}:${n}`)) : `no ${kind}s in this lesson`
     return {
-      message: `the link ${href} points at nothing`,
+      message: `the link ${href} has no target`,
       help: `${near ? `Did you mean ${kind}:${near}? ` : ''}There are: ${all}.`,
     }
   }
@@ -104,7 +104,7 @@ function rewriteKubectl(
   if (!KUBECTL_VERBS.includes(verb)) {
     const near = findClosestName(verb, [...KUBECTL_VERBS])
     return wrong(
-      'names no command of kubectl',
+      'does not name a kubectl command',
       `${near ? `Did you mean ${near}? ` : ''}Write what follows the word kubectl, as in [the pods](<kubectl:get pods>).`,
     )
   }
@@ -149,7 +149,7 @@ function rewriteOutside(link: Token, href: string): { message: string; help: str
   if (href.startsWith('#')) return null
   if (!/^https:\/\//.test(href)) {
     return {
-      message: `the link ${href} is not one that a lesson can have`,
+      message: `the link ${href} is not supported in a lesson`,
       help: 'Use https://..., #section, lesson:, panel:, fault:, request:, file: or kubectl:.',
     }
   }

@@ -16,6 +16,7 @@ import { BUILT_IN } from './built-in.ts'
 import { BUILT_IN_LESSONS, findLessonByFolder, readCourse, type Course, type CourseLesson } from './course.ts'
 import { placeOnPath } from './core-path.ts'
 import { placeInShortCourse } from './short-course.ts'
+import { skillsOfLesson } from './skills.ts'
 import { listFolderEntries, listSubfolders, isFile, isFolder } from './lesson-folders.ts'
 import { loadMarkdownExtras } from './markdown-extras.ts'
 import { withoutBody } from './frontmatter.ts'
@@ -38,7 +39,7 @@ export type LessonOnDisk = LoadedLesson & { folder: string }
 export async function loadLessons(root: string): Promise<LessonOnDisk[]> {
   const course = readCourse(root)
   const loaded: LessonOnDisk[] = []
-  for (const lesson of course.lessons) loaded.push(await load(lesson, course))
+  for (const lesson of course.lessons) loaded.push(await loadLessonAt(lesson, course))
   return loaded
 }
 
@@ -52,7 +53,7 @@ export async function loadLesson(dir: string, chosenBy?: string): Promise<Lesson
     throw new Error(`${dir} is not a lesson: there is no lesson.md in it. ${rule}`)
   }
   const course = readCourse(chosenBy ?? dir)
-  return load({ ...findLessonByFolder(course, dir), folder: dir }, course)
+  return loadLessonAt({ ...findLessonByFolder(course, dir), folder: dir }, course)
 }
 
 /**
@@ -65,7 +66,7 @@ export async function loadBareLessons(course: Course, places: readonly CourseLes
   for (const place of places) {
     const root = findTemplateRoot(place, course)
     if (!byRoot.has(root)) byRoot.set(root, await readTemplates([BUILT_IN, root]))
-    loaded.push(await load(place, course, { read: readBareFiles, templates: byRoot.get(root)! }))
+    loaded.push(await loadLessonAt(place, course, { read: readBareFiles, templates: byRoot.get(root)! }))
   }
   return loaded
 }
@@ -84,7 +85,8 @@ interface Sources {
   templates?: Record<string, Files>
 }
 
-async function load(
+/** Loads a lesson at its place in a course. `read` is used for each lesson's folder that it is made from. */
+export async function loadLessonAt(
   place: CourseLesson,
   course: Course,
   { read = readFiles, templates }: Sources = {},
@@ -129,6 +131,8 @@ async function load(
         ...about,
         ...placeOnPath(course, one.lesson),
         ...placeInShortCourse(course.shortCourse, one.lesson),
+        ...(course.onCall.has(one.lesson.id) && { isOnCall: true as const }),
+        ...skillsOfLesson(course.skills, one.lesson),
         ...(movedCheck && { movedCheck }),
       },
       problems: [...unreadable, ...ofPart.problems, ...course.problems.map(ofCourse), ...ofSplit, ...one.problems],

@@ -41,8 +41,8 @@ export function useLimits(md: MarkdownIt, maxElements = 30_000): void {
       if (token.nesting !== -1 && token.type !== 'inline') requireFew(++elements, line)
       for (const [, value] of token.attrs ?? []) addresses += String(value).length
       if (addresses <= MAX_ADDRESSES) continue
-      const message = `the addresses and titles of the links have more than ${MAX_ADDRESSES / 1e3} kB`
-      throw new TextTooLarge(line, message, 'Shorten them, or link less often.')
+      const message = `the URLs and titles of the links add up to more than ${MAX_ADDRESSES / 1e3} kB`
+      throw new TextTooLarge(line, message, 'Shorten them, or use fewer links.')
     }
   })
 }

@@ -50,7 +50,7 @@ function readMutant(
       line: 1,
       key: '',
       message: `the mutant ${name} changes no file`,
-      help: `Put a ${MUTANT_DIFF} beside mutant.yaml, or the wrong version of a file of the solution, at its own path.`,
+      help: `Put a ${MUTANT_DIFF} beside mutant.yaml, or a faulty copy of a solution file, at the same path.`,
     })
   }
   const { data, lineOf } = readYaml(source, mutantSchema, file, problems)
@@ -93,7 +93,7 @@ function applyDiff(diff: string, file: string, solved: Files, whole: Files, prob
     if (!(error instanceof PatchError)) throw error
     return refuse(
       error.hunk,
-      `this change does not fit the solution: ${error.message}`,
+      `this diff does not apply to the solution: ${error.message}`,
       'The lines that begin with a space or - must occur in the solution exactly once. Update them, or add more of them.',
     )
   }

@@ -8,7 +8,7 @@ interface Placed {
 }
 
 /** The keys and indices that lead to a value in course.yaml. */
-export type KeyPath = (string | number)[]
+type KeyPath = (string | number)[]
 
 /** Reads the names of parts and lessons in the lists of course.yaml. */
 export interface NameReader {
@@ -16,6 +16,8 @@ export interface NameReader {
   lessons: readonly Placed[]
   /** The lessons that a name stands for: one, or those of a part. A mistake is reported, and stands for none. */
   named(name: string, at: KeyPath): Placed[]
+  /** The ids of the lessons that a list of names stands for, in the order of the course. */
+  setOf(names: readonly string[], ...at: KeyPath): Set<string>
   report(at: KeyPath, message: string, help: string): []
 }
 
@@ -39,5 +41,9 @@ export function createNameReader(
     const help = near ? `Did you mean ${near}?` : `Remove it from \`${at[0]}\`.`
     return report(at, `the course has no part or lesson ${name}`, help)
   }
-  return { lessons, named, report }
+  const setOf: NameReader['setOf'] = (names, ...at) => {
+    const chosen = names.flatMap((name, i) => named(name, [...at, i]))
+    return new Set(lessons.filter((one) => chosen.includes(one)).map(({ id }) => id))
+  }
+  return { lessons, named, setOf, report }
 }

@@ -85,7 +85,7 @@ class OutlineReader {
   addDraft(name: string, at: Path): void {
     const { parts, lessons } = this.#available
     const own = { own: [...parts.own, ...lessons.own], builtIn: [] }
-    const found = this.#find('folder of yours named', name, own, at, '`drafts` takes your own parts and lessons.')
+    const found = this.#find('folder of yours named', name, own, at, 'Only your own parts and lessons can be drafts.')
     for (const id of lessons.own) if (id === found?.id || partOf(id) === found?.id) this.#drafts.set(id, at)
   }
 
@@ -114,7 +114,7 @@ class OutlineReader {
         const add = part ? `Add ${id} to the \`lessons\` of a part` : `Add ${partOf(id)} to \`parts\``
         return this.#problem(
           part ? ['parts', part.entry] : ['parts'],
-          `your lesson ${id} is in none of the parts`,
+          `your lesson ${id} is not in any part`,
           `${add}. To keep it out of the course for now, write \`drafts: [${id}]\`.`,
         )
       })
@@ -122,7 +122,7 @@ class OutlineReader {
 
   #existingPart(name: string, { id }: PartEntry, at: Path): ResolvedName | null {
     if (id !== undefined)
-      this.#report([...at, 'id'], `the part ${name} keeps the name of its folder as its id`, 'Remove `id`.')
+      this.#report([...at, 'id'], `the part ${name} must use its folder's name as its id`, 'Remove `id`.')
     const { parts, lessons } = this.#available
     if (resolveLessonName(name, parts).length === 0 && resolveLessonName(name, lessons).length > 0) {
       const help = `Put it into a part: \`- {title: My part, lessons: [${name}]}\`.`
@@ -220,8 +220,8 @@ class OutlineReader {
     } else if (isSame(other, lesson)) {
       const whole = other.withPart ?? lesson.withPart
       const help = whole
-        ? `It comes with the part ${whole}. To move it, add \`without: [${shortName(id)}]\` to that part.`
-        : 'A lesson has one place in a course. Keep one of the two.'
+        ? `It is included in the part ${whole}. To move it, add \`without: [${shortName(id)}]\` to that part.`
+        : 'A lesson can appear only once in a course. Keep one of the two.'
       this.#report(at, `${fullName(lesson)} is listed twice, here and on line ${this.#lineOf(...other.at)}`, help)
     } else {
       const builtIn = lesson.isBuiltIn ? lesson : other

@@ -1,5 +1,6 @@
 import type { Lesson, LessonCard, LoadedLesson } from '../../contract/lesson.ts'
 import type { CourseReviews, PuzzleOffer } from '../../contract/review.ts'
+import { hasIncidents } from '../../contract/traffic-check.ts'
 import { offerPuzzles } from '../review/list-puzzles.ts'
 import type { CourseText } from './course-text.ts'
 import { withoutModelAnswers } from './hide-solutions.ts'
@@ -23,7 +24,10 @@ export const toLessonCard = ({
   pathChanges,
   testsOut,
   isInShortCourse,
+  isOnCall,
   isOptional,
+  milestone,
+  checks,
 }: Lesson): LessonCard => ({
   id,
   part,
@@ -35,12 +39,14 @@ export const toLessonCard = ({
   ...(sitting ? { isSitting: true } : {}),
   ...(sitting?.badge ? { isExam: true } : {}),
   ...(sitting?.daily ? { daily: true } : {}),
+  ...(milestone?.earlier.length && hasIncidents({ checks }) ? { hasIncidents: true } : {}),
   ...(added ? { added } : {}),
   ...(splitFrom && movedCheck ? { splitFrom, movedCheck } : {}),
   ...(isFurther ? { isFurther } : {}),
   ...(pathChanges ? { pathChanges } : {}),
   ...(testsOut ? { testsOut } : {}),
   ...(isInShortCourse ? { isInShortCourse } : {}),
+  ...(isOnCall ? { isOnCall } : {}),
   ...(isOptional ? { isOptional } : {}),
   ...(introduces ? { introduces } : {}),
   ...(guards?.length ? { guardCount: guards.length } : {}),

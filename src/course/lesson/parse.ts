@@ -230,14 +230,14 @@ function checkParts({ data, lineOf }: ParsedFrontmatter, parts: Parts, problems:
       help,
     })
   if (Object.keys(parts.solution).length === 0 && !data?.sitting) {
-    report(1, '', 'the lesson has no solution', 'Put the solved files under solution/, at their own paths.')
+    report(1, '', 'the lesson has no solution', 'Put the solved files under solution/, at their project paths.')
   }
   if (namesOfChecks(parts.checks).length === 0 && !data?.sitting) {
     report(1, '', 'the lesson has no checks', 'Write def test_...(lab) functions in checks/test_NAME.py.')
   }
   for (const [file, text] of Object.entries(parts.checks))
     for (const [node, [, again]] of groupBy(listDefinedChecks(file, text), (check) => check.node)) {
-      const help = 'Python keeps only the last one. Give each a name of its own.'
+      const help = 'Python keeps only the last definition. Give each a unique name.'
       if (again) problems.push({ file, line: again.line, key: '', message: `${node} is defined twice`, help })
     }
   for (const key of ['requests', 'faults'] as const) {
@@ -248,7 +248,7 @@ function checkParts({ data, lineOf }: ParsedFrontmatter, parts: Parts, problems:
         lineOf(key, again),
         key,
         `two ${key} are called ${names[again]}`,
-        'Give each a name of its own: links find them by it.',
+        'Give each a unique name, because links refer to them by name.',
       )
   }
 }

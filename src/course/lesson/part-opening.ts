@@ -39,7 +39,7 @@ export async function readOpening(
       file,
       line,
       key: 'opening',
-      message: 'a part has no lab, so its text has no exercises, predictions or panels',
+      message: 'a part has no lab, so its text cannot have exercises, predictions or panels',
       help: 'Move them to a lesson.',
     })
   return prose

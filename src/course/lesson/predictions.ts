@@ -43,22 +43,22 @@ function readPrediction(token: Token, options: StepOptions): Prediction {
     report(
       first,
       'this prediction sends no request',
-      "Name one of the lesson's in the line below ::: predict: `request: NAME`.",
+      "Name one of the lesson's requests on the line below ::: predict: `request: NAME`.",
     )
   }
   const choices = getQuizChoices(token)
   if (choices.length < 2)
     report(
       first,
-      'this prediction gives no choice',
-      'Add a list with two answers or more, each with a line `when: gets 500` or the like below it.',
+      'this prediction needs at least two answers',
+      'Add a list of answers, each followed by a line such as `when: gets 500`.',
     )
   const open = choices.findIndex(({ when }, i) => when.length === 0 && i < choices.length - 1)
   if (open >= 0)
     report(
       choices[open]!.line,
-      `nothing says when "${choices[open]!.text}" is right`,
-      'Add a line below it, such as `when: gets 500`. Only the last answer can do without: it stands for everything else.',
+      `the answer "${choices[open]!.text}" has no \`when:\` condition`,
+      'Add a line below it, such as `when: gets 500`. Only the last answer may omit it, to cover all other outcomes.',
     )
   return {
     title: readContainerTitle(token, 'predict'),
@@ -96,8 +96,8 @@ export function checkQuestions(
       if (!isExplained)
         report(
           at,
-          `nothing explains the answer "${text}"`,
-          'Leave a line empty below it, and say in an indented paragraph why it is right or wrong.',
+          `the answer "${text}" has no explanation`,
+          'Leave a blank line below it, then say in an indented paragraph why it is right or wrong.',
         )
     }
   }

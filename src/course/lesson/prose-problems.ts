@@ -32,8 +32,8 @@ function checkTokens(tokens: Token[], options: ProseOptions): void {
       void problems.push({ file, line: line + below, key: '', message, help })
     if (token.type === 'heading_open' && token.tag === 'h1') {
       report(
-        'a lesson has no # heading of its own',
-        'Its title stands in the frontmatter: begin with text, and use ## for the sections.',
+        'a lesson cannot have a # heading',
+        'The title comes from the frontmatter. Begin with text, and use ## for the sections.',
       )
     }
     if (token.type === 'fence') checkFence(token, options, report)
@@ -44,8 +44,8 @@ function checkTokens(tokens: Token[], options: ProseOptions): void {
     if (token.type !== 'inline') continue
     if (/^:::/.test(token.content)) {
       report(
-        `"${token.content.split('\n')[0]}" opens no container`,
-        `Containers: ${formatCodeList(Object.keys(CONTAINERS))}, each closed by a line ::: of its own. Around another one write ::::, and close it so.`,
+        `"${token.content.split('\n')[0]}" is not a known container`,
+        `Containers: ${formatCodeList(Object.keys(CONTAINERS))}, each closed by a ::: line. To nest them, open and close the outer one with ::::.`,
       )
     }
     const stray = token.content.split('\n').findIndex((one) => /^when ?:/i.test(one.trim()))
@@ -107,8 +107,8 @@ function checkClosed(tokens: Token[], lines: string[], { file, line, problems }:
         file,
         line: line + first,
         key: '',
-        message: `\`${markup} ${name}\` is never closed, so it takes in what follows`,
-        help: 'Close it with a line ::: of its own. Around another container write ::::, and close it so.',
+        message: `\`${markup} ${name}\` is never closed, so it includes the text after it`,
+        help: 'Close it with a ::: line. To nest containers, open and close the outer one with ::::.',
       })
   }
 }
@@ -124,7 +124,7 @@ function checkAnchors(tokens: Token[], ids: string[], { file, line, problems }: 
         file,
         line: line + (token.map?.[0] ?? 0) + below,
         key: '',
-        message: `the link ${href} leads to no section`,
+        message: `the link ${href} does not match any section`,
         help: `The sections: ${formatCodeList(ids.map((id) => `#${id}`))}.`,
       })
     })

@@ -52,7 +52,7 @@ export function readPuzzle(written: WrittenPuzzle, { files, changed, offers }: C
 function readMove(name: string, step: WrittenAction, offers: Offers): Move {
   const action = actionOf(step, offers)
   if (action.do === 'clear')
-    throw new WrongCondition('a puzzle needs no move that clears faults', "Remove it. A fault's button also clears it.")
+    throw new WrongCondition('a move cannot clear faults in a puzzle', "Remove it: a fault's button clears it.")
   return { name, action: action.do === 'inject' ? { ...action, fault: { ...action.fault, name } } : action }
 }
 
@@ -67,7 +67,7 @@ function locateCode(written: WrittenPuzzle, changed: Context['changed'], report:
     const found = lines.filter(({ text }) => text.startsWith(written[key]!))
     if (found.length === 1) return found[0]!
     const message = `${found.length} lines of the changed code begin with "${written[key]}"`
-    return report([key], message, 'Copy enough of one line, without its indentation, to tell it from the others.')
+    return report([key], message, 'Copy enough of one line, without its indentation, to make it unique.')
   }
   const guilty = find('line', all)
   if (guilty === null) return null

@@ -13,17 +13,19 @@ export function recordedEditions(
   lineOf: (...path: string[]) => number,
   problems: SourceProblem[],
 ): EditionLookup {
-  const { latest } = builtInEditions()
   const report = (at: string[], message: string, help: string): void =>
     void problems.push({ file: 'course.yaml', line: lineOf(...at), key: at.join('.'), message, help })
   const known = (number: number, at: string[]): number => {
+    // Only the archives know the latest edition, and they take a while to read.
+    if (builtInEditions().isPublished(number)) return number
+    const { latest } = builtInEditions()
     if (number <= latest) return number
     const help = 'Install the version of Faultline with which the course was made, or a later one.'
-    report(at, `this Faultline has the built-in lessons only up to edition ${latest}, not ${number}`, help)
+    report(at, `this version of Faultline has the built-in lessons only up to edition ${latest}, not ${number}`, help)
     return latest
   }
   // An autograder has no built-in lessons, and so no archive.
-  if (builtIn.length === 0) return () => latest
+  if (builtIn.length === 0) return () => builtInEditions().latest
   const library = { own: [], builtIn }
   const ofLessons = new Map<string, number>()
   for (const [name, number] of Object.entries(editions ?? {})) {
@@ -32,7 +34,7 @@ export function recordedEditions(
     else {
       const near = found ? null : suggestLessonName(name, library)
       const help = near ? `Did you mean ${near}?` : 'Write a name that `npx faultline lessons` lists.'
-      report(['editions', name], `${name} is not the name of one built-in lesson`, help)
+      report(['editions', name], `${name} does not match exactly one built-in lesson`, help)
     }
   }
   const usual = known(edition, ['edition'])

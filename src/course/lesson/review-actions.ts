@@ -22,7 +22,7 @@ export function actionOf(written: WrittenAction, { requests, faults, services }:
   const keys = Object.keys(written)
   if (ACTION_KEYS.filter((key) => keys.includes(key)).length !== 1 || (send === undefined && keys.length > 1))
     throw new WrongCondition(
-      'a step of a proof does exactly one thing',
+      'each step of a proof must have exactly one action',
       `Give it one of ${formatCodeList([...ACTION_KEYS])}. Only \`send\` takes further keys.`,
     )
   if (send !== undefined) return { do: 'send', request: requestOf(send, written, requests) }

@@ -7,8 +7,8 @@ const ms = z.int().min(1).max(TRIAL_LIMITS.ms)
 export const ACTION_KEYS = ['send', 'inject', 'clear', 'wait', 'restart', 'kubectl'] as const
 
 const actionSchema = z.strictObject({
-  send: text.optional().describe("One of the lesson's requests, or such as PUT http://orders:8001/orders/1"),
-  headers: z.record(z.string(), z.string()).optional().describe('With `send`: a map of names and texts'),
+  send: text.optional().describe("A lesson request's name, or a request such as PUT http://orders:8001/orders/1"),
+  headers: z.record(z.string(), z.string()).optional().describe('With `send`: a map of header names to values'),
   json: z.unknown().optional().describe('With `send`: the body as YAML, sent as JSON with its content type'),
   body: z.string().optional().describe('With `send`: the body as text'),
   times: z.int().min(1).max(TRIAL_LIMITS.times).optional().describe('With `send`: how many requests'),
@@ -20,7 +20,7 @@ const actionSchema = z.strictObject({
       "One of the lesson's faults, or SERVICE refuses connections, SERVICE responds 3 s late, SERVICE returns 503",
     ),
   clear: z.literal('faults').optional().describe('`clear: faults` clears all faults'),
-  wait: z.int().min(1).max(TRIAL_LIMITS.seconds).optional().describe('Seconds to let pass'),
+  wait: z.int().min(1).max(TRIAL_LIMITS.seconds).optional().describe('Seconds to wait'),
   restart: text.optional().describe('A service to crash and restart'),
   kubectl: text.optional().describe('The arguments of a kubectl command'),
 })
@@ -32,7 +32,7 @@ const puzzleSchema = z.strictObject({
     .regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'use lower-case words with dashes')
     .describe('Its address'),
   order: z.int().describe('Lowest first'),
-  featured: z.boolean().default(false).describe('The first page shows it'),
+  featured: z.boolean().default(false).describe('Shows the puzzle on the first page'),
   goal: text.describe('One sentence'),
   story: text.describe('What visitors must know'),
   moves: z.record(text, actionSchema).describe('Buttons by name, each a step as in `proof`'),
@@ -42,23 +42,23 @@ const puzzleSchema = z.strictObject({
     .max(TRIAL_LIMITS.actions)
     .describe('Names of moves. Repeating a fault clears it'),
   hints: z.array(text).min(1, 'the list is empty').describe('Gentlest first'),
-  from: text.optional().describe('How the first line shown begins'),
-  until: text.optional().describe('How the first line left out begins'),
-  line: text.describe('How the guilty line begins'),
+  from: text.optional().describe('The start of the first line to show'),
+  until: text.optional().describe('The start of the first line to omit'),
+  line: text.describe('The start of the line with the bug'),
   explanation: text.describe('Shown once it is solved'),
 })
 export type WrittenPuzzle = z.output<typeof puzzleSchema>
 
 export const reviewSchema = z.strictObject({
   title: text.describe("The pull request's title"),
-  description: text.describe('What its author says about it. `code` stands between backticks'),
+  description: text.describe("The author's description. Put `code` in backticks"),
   verdict: text.describe('Why it is right or wrong, shown after the decision'),
   bug: z
     .strictObject({
       lines: z
-        .array(z.string().regex(/^[+-]/, 'a changed line begins with + or -'))
+        .array(z.string().regex(/^[+-]/, 'a changed line must begin with + or -'))
         .min(1, 'the list is empty')
-        .describe('The guilty lines of change.diff, quoted with their signs'),
+        .describe('The lines of change.diff with the bug, with + or -'),
       proof: z
         .array(actionSchema)
         .min(1, 'the list is empty')

@@ -66,7 +66,7 @@ function readReview(
   if (data === null || hunks.length === 0) return null
   const expected = data.puzzle ? [...FILES, ...PUZZLE_FILES] : FILES
   const other = Object.keys(files).find((file) => !expected.includes(file))
-  if (other !== undefined) return report(other, 1, 'nothing reads this file', shape)
+  if (other !== undefined) return report(other, 1, 'a review does not use this file', shape)
   let changes: string[]
   try {
     changes = changedFiles(solved, { hunks }).flatMap(({ lines }) => lines.filter(isChange).map(formatDiffLine))
@@ -76,7 +76,7 @@ function readReview(
     return report(
       'change.diff',
       starts.at(hunks.indexOf(error.hunk) - hunks.length)!,
-      `this change does not fit the solution: ${error.message}`,
+      `this diff does not apply to the solution: ${error.message}`,
       'The lines that begin with a space or - must occur in the solution exactly once. Update them, or add more of them.',
     )
   }
@@ -101,7 +101,7 @@ function readReview(
       'review.yaml',
       lineOf('bug', 'lines', lost),
       `the change has no line "${lines[lost]}"`,
-      `Copy one of its lines, with the sign: ${formatCodeList(changes)}.`,
+      `Copy one of its lines, including the + or -: ${formatCodeList(changes)}.`,
     )
   const proof = bug.proof.flatMap((written, i) => {
     try {

@@ -61,9 +61,9 @@ const requestSchema = z.strictObject({
     .describe('GET by default'),
   url: z
     .string()
-    .refine((url) => /^http:\/\/[^/\s]+/.test(url) && URL.canParse(url), 'this is no address of a service')
+    .refine((url) => /^http:\/\/[^/\s]+/.test(url) && URL.canParse(url), 'this is not the URL of a service')
     .describe('http://SERVICE:PORT/path, as a service of the lab would write it'),
-  headers: z.record(z.string(), z.string()).default({}).describe('A map of names and texts'),
+  headers: z.record(z.string(), z.string()).default({}).describe('A map of header names to values'),
   json: z.unknown().optional().describe('The body as YAML; it is sent as JSON with its content type'),
   body: z.string().optional().describe('The body as text; use json for JSON'),
   timeout: z
@@ -90,20 +90,20 @@ const drawnValue = z.union([
   z.int(),
   z
     .string()
-    .regex(/^[A-Za-z][A-Za-z0-9_]*$/, 'a drawn value is a whole number, or a word of letters, digits and _')
-    .max(100, 'a drawn value may have 100 characters: put longer text into a file under drawn/'),
+    .regex(/^[A-Za-z][A-Za-z0-9_]*$/, 'a drawn value must be a whole number, or a word of letters, digits and _')
+    .max(100, 'a drawn value can have at most 100 characters: put longer text into a file under drawn/'),
 ])
 /** Combinations are numbered, and much larger numbers are not exact. */
 const MAX_COMBINATIONS = 1e12
 export const drawSchema = z
-  .record(z.string().regex(/^[a-z][a-z0-9_]*$/, 'a name has small letters, digits and _'), z.array(drawnValue).min(2))
+  .record(z.string().regex(/^[a-z][a-z0-9_]*$/, 'use lower-case letters, digits and _'), z.array(drawnValue).min(2))
   .refine(
     (draw) => Object.values(draw).reduce((product, { length }) => product * length, 1) <= MAX_COMBINATIONS,
     'these values have more than 10¹² combinations: draw fewer names, or fewer values',
   )
 
 const sittingSchema = z.strictObject({
-  witness: text.describe('The service that plays the customers and says what they feel'),
+  witness: text.describe('The service that simulates customers and reports their results'),
   tasks: z.int().min(1).max(20).default(1).describe('How many tasks are drawn for each sitting'),
   always: z
     .array(text)
@@ -114,18 +114,18 @@ const sittingSchema = z.strictObject({
     .int()
     .min(1)
     .optional()
-    .describe('At most so many tasks of a sitting bring services of their own, unless `always` takes more'),
+    .describe('The maximum number of tasks in a sitting that add services, unless `always` requires more'),
   every: z.number().min(1).default(10).describe('Minutes between two tasks'),
   pause: z
     .int()
     .min(0)
     .optional()
-    .describe('Minutes of pause in all, a closed tab included; by default 10 with `badge`, and otherwise no limit'),
+    .describe('Total minutes paused or with the tab closed; by default 10 with `badge`, and otherwise no limit'),
   pass: z
     .string()
-    .regex(/^\d{1,2}%$|^100%$/, 'this is no percentage, such as 70%')
+    .regex(/^\d{1,2}%$|^100%$/, 'this is not a percentage such as 70%')
     .default('70%')
-    .describe('The share of the points that passes'),
+    .describe('The percentage of the points needed to pass'),
   budget: z.int().min(0).default(20).describe('How many ordinary customers may be let down before points are lost'),
   report: z.boolean().default(false).describe('Whether the candidate writes a report of five lines on the first task'),
   solutions: z
@@ -141,7 +141,7 @@ const sittingSchema = z.strictObject({
 
 export const taskSchema = z.strictObject({
   title: text.describe('What has to be true in the end, in a few words. Only the result shows it'),
-  skill: text.describe('The skill under which the result counts it, such as Events'),
+  skill: text.describe('The skill that the task counts towards, such as Events'),
   kind: text.optional().describe('One of the kinds in `sitting.always`. A sitting draws exactly one task of this kind'),
   added: z.iso
     .date('this is not a date such as 2026-12-27')
@@ -150,15 +150,15 @@ export const taskSchema = z.strictObject({
   retired: z.iso
     .date('this is not a date such as 2026-12-27')
     .optional()
-    .describe('A day, such as 2026-12-27. New sittings no longer draw a task that has one'),
-  from: text.describe('Who writes the mail: a role, such as Customer support'),
-  subject: text.describe('The subject of the mail'),
-  mail: text.describe('The mail. An empty line begins a paragraph, and `code` stands between backticks'),
-  minutes: z.int().min(1).default(10).describe('A repair within so many minutes after the mail earns a further point'),
+    .describe('A day, such as 2026-12-27. If it is set, new sittings no longer draw this task'),
+  from: text.describe('The sender of the email: a role, such as Customer support'),
+  subject: text.describe('The subject of the email'),
+  mail: text.describe('The email. A blank line begins a paragraph. Put `code` in backticks'),
+  minutes: z.int().min(1).default(10).describe('A fix within this many minutes of the email earns an extra point'),
   releases: z
     .strictObject({
       deployment: text.describe("A Deployment that the task's start.diff adds"),
-      every: z.int().min(10).max(50).describe('Seconds between two releases. The deciding minute has to see one'),
+      every: z.int().min(10).max(50).describe('Seconds between releases. One must fall in the graded minute'),
     })
     .optional()
     .describe('From the beginning of the task, a pipeline keeps running `kubectl rollout restart`'),
@@ -170,8 +170,8 @@ export const taskSchema = z.strictObject({
   report: z
     .strictObject({
       service: text.describe('The service whose code was to blame'),
-      felt: text.describe('What customers felt'),
-      cause: text.describe('What made it happen'),
+      felt: text.describe('What customers experienced'),
+      cause: text.describe('The root cause'),
       repair: text.describe('What was changed'),
       prevention: text.describe('What will find such a mistake before customers do'),
     })
@@ -189,14 +189,14 @@ export const frontmatterSchema = z.strictObject({
     .optional()
     .describe(
       'The day on which it was added to a published course, such as 2026-12-27. ' +
-        'Those who finished its part without it keep their record and certificate',
+        'Learners who had already finished its part keep their record and certificate',
     ),
   splitFrom: z
     .string()
     .regex(/^\w[\w.-]*\/\w[\w.-]*$/, 'this is not the folder of a lesson, such as 01-basics/02-errors')
     .optional()
     .describe(
-      'The published lesson whose second half this one was, as PART/LESSON. Whoever passed all of that has passed this one',
+      'The published lesson that this one was split from, as PART/LESSON. Passing it before the split also passes this one',
     ),
   template: text
     .optional()
@@ -204,9 +204,7 @@ export const frontmatterSchema = z.strictObject({
   optional: z
     .boolean()
     .optional()
-    .describe(
-      'true for a primer or the like: Start and Continue pass over it, and no record or certificate requires it',
-    ),
+    .describe('true for an optional lesson: Start and Continue skip it, and no record or certificate requires it'),
   project: z
     .boolean()
     .optional()
@@ -223,14 +221,12 @@ export const frontmatterSchema = z.strictObject({
   cluster: z
     .boolean()
     .optional()
-    .describe(
-      'true runs the manifests in k8s/ as a cluster, beside those services of compose.yaml that they do not replace',
-    ),
+    .describe('true runs the manifests in k8s/ as a cluster, alongside the Compose services that they do not replace'),
   open: z.array(text).min(1).describe('The files opened at first, in order; the first is in front'),
   editable: z
     .enum(['service', 'solution'])
     .optional()
-    .describe('`solution` locks every file that the solution leaves alone. By default, the whole service counts'),
+    .describe('`solution` locks every file that the solution does not change. By default, the whole service counts'),
   locked: z
     .array(text)
     .optional()
@@ -240,7 +236,7 @@ export const frontmatterSchema = z.strictObject({
     .optional()
     .describe(
       'false gives every start of a service in the checks the same hash seed, addresses, folder order and uptime. ' +
-        'By default the seed draws them',
+        'By default they depend on the seed',
     ),
   layout: z
     .enum(LAYOUTS)
@@ -284,7 +280,7 @@ export const frontmatterSchema = z.strictObject({
       z.strictObject({
         title: text.describe('What it is, such as "RFC 9110, section 9.2.1"'),
         url: z
-          .url({ protocol: /^https$/, error: 'this is no address that begins with https://' })
+          .url({ protocol: /^https$/, error: 'the URL must begin with https://' })
           .describe('Its address, with https://'),
       }),
     )
@@ -295,7 +291,7 @@ export type Frontmatter = z.infer<typeof frontmatterSchema>
 
 export const mutantSchema = z.strictObject({
   fails: z.array(text).min(1).describe('The names of the checks that must fail, and no other: [test_answers_in_time]'),
-  hint: text.describe('A text that the shown hint must contain'),
+  hint: text.describe('Text that the displayed hint must contain'),
 })
 
 export const harmlessSchema = z.strictObject({
@@ -340,7 +336,7 @@ const partEntrySchema = z.strictObject({
   opening: text.optional().describe("An opening to show instead of the part's own, in Markdown"),
   id: z
     .string()
-    .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id has lower-case letters, digits and hyphens')
+    .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id can have only lower-case letters, digits and hyphens')
     .optional()
     .describe('For a new part: its name in addresses and badges, such as week-1. By default it is made from the title'),
   lessons: z
@@ -362,7 +358,7 @@ const editionNumber = z.int().min(1, 'editions are numbered from 1')
 export const courseSchema = z.strictObject({
   id: z
     .string()
-    .regex(/^[a-z][a-z0-9-]*$/, 'an id has only small letters, digits and hyphens, and begins with a letter')
+    .regex(/^[a-z][a-z0-9-]*$/, 'an id must begin with a letter, and have only lower-case letters, digits and hyphens')
     .optional()
     .describe(
       "The name under which learners' work is stored on a learning platform. The first build for a platform adds it. " +
@@ -378,9 +374,7 @@ export const courseSchema = z.strictObject({
       return colour === null ? z.NEVER : toHex(colour)
     })
     .optional()
-    .describe(
-      'The colour of links and buttons, in quotes: "#8b1a1a". Each theme gets the nearest shade that people can read',
-    ),
+    .describe('The colour of links and buttons, in quotes: "#8b1a1a". Each theme uses the nearest readable shade'),
   audience: z
     .enum(AUDIENCES)
     .optional()
@@ -409,7 +403,7 @@ export const courseSchema = z.strictObject({
       if (address === null)
         context.issues.push({
           code: 'custom',
-          message: 'this is neither an e-mail address nor an address that begins with https://',
+          message: 'this must be an email address, or a URL that begins with https://',
           input: given,
         })
       return address ?? z.NEVER
@@ -449,9 +443,18 @@ export const courseSchema = z.strictObject({
     .array(text)
     .optional()
     .describe(
-      'A list of core lessons, at most one in each part. Whoever passes one needs no other core lesson of its part',
+      "A list of core lessons, at most one in each part. Passing one lets a learner skip the part's other core lessons",
     ),
   shortCourse: shortCourseSchema.optional().describe('A shorter path, with its own record'),
+  onCall: z
+    .array(text)
+    .optional()
+    .describe('A list of the parts and lessons of a path for working developers, with its own record'),
+  skills: z
+    .record(text, z.array(text), 'write a skill such as Kafka, and under it a list')
+    .refine((skills) => Object.keys(skills).length <= 12, 'a certificate has room for 12 skills')
+    .optional()
+    .describe('The skills that certificates name, each with the parts and lessons that teach it'),
   drafts: z
     .array(text)
     .optional()

@@ -75,7 +75,7 @@ export function readSitting(
   if (names.length < sitting.count)
     report(
       ['sitting', 'tasks'],
-      `${sitting.count} tasks are drawn, and tasks/ has ${names.length}`,
+      `${sitting.count} tasks are drawn, but tasks/ has only ${names.length}`,
       'Add a folder for each task: docs/teaching/SITTINGS.md.',
     )
   const lack = problems.length === before ? lackOfKinds(sitting) : null
@@ -83,8 +83,8 @@ export function readSitting(
   if ((sitting.count - 1) * sitting.every + 1 >= minutes)
     report(
       ['sitting', 'every'],
-      'the last task would come when the time is up',
-      'Let the tasks come sooner, or raise `minutes`.',
+      'the last task would arrive after the time is up',
+      'Lower `every`, or raise `minutes`.',
     )
   if (points !== computeMaxPoints(sitting))
     report(
@@ -169,7 +169,7 @@ function readTask(name: string, files: Files, setting: Setting, problems: Source
     return report(
       'probe.py',
       `the task ${name} has no probe.py`,
-      'Add one with async def probe(), which fails while the task is not done.',
+      'Add one with async def probe(), which fails until the task is done.',
     )
   const { data } = readYaml(source, taskSchema, `${folder}/task.yaml`, problems)
   if (data === null) return null
@@ -195,7 +195,7 @@ function readTask(name: string, files: Files, setting: Setting, problems: Source
     return report(
       'solution.diff',
       `the task ${name} has no solution`,
-      'Add solution.diff, or a bug.diff or deploy.diff that the solution takes back.',
+      'Add solution.diff, or a bug.diff or deploy.diff that the solution reverts.',
     )
   const services = servicesAddedBy(start, setting, (message, help) => report('start.diff', message, help))
   const { releases } = data
@@ -234,11 +234,11 @@ function servicesAddedBy(
   if (hunks.length === 0) return []
   try {
     const { lab, problems } = readLab(applyHunks(start, hunks))
-    for (const { file, message, help } of problems) report(`with this diff, ${file} has a mistake: ${message}`, help)
+    for (const { file, message, help } of problems) report(`with this diff, ${file} has an error: ${message}`, help)
     return lab ? ownedIn(lab).filter(({ name }) => !owned.some((one) => one.name === name)) : []
   } catch (error) {
     if (!(error instanceof PatchError)) throw error
-    report(`this diff does not fit: ${error.message}`, 'start.diff applies to the platform, before bug.diff.')
+    report(`this diff does not apply: ${error.message}`, 'start.diff applies to the platform, before bug.diff.')
     return []
   }
 }
@@ -283,7 +283,7 @@ function misfits(lesson: SittingLesson, wrongRepairs: WrongRepair[]): SourceProb
             problem(
               task,
               `it cannot be drawn together with ${other.name}: ${why}`,
-              'Let the two change different lines, or different files.',
+              'Make the two tasks change different lines, or different files.',
             ),
           ]
     }),
@@ -319,7 +319,7 @@ function misfitOf(lesson: SittingLesson, tasks: Task[], wrongRepairs: WrongRepai
     )
     return fixed ? `${fixed.path} cannot be deployed while the lab runs` : ''
   } catch (error) {
-    if (error instanceof PatchError) return `a diff does not fit: ${error.message}`
+    if (error instanceof PatchError) return `a diff does not apply: ${error.message}`
     throw error
   }
 }

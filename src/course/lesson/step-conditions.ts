@@ -162,7 +162,7 @@ const readers: Record<Subject, (words: string[], targets: ConditionTargets) => C
     const [channel, ...rest] = words[0]?.toLowerCase() === 'in' ? words.slice(1) : words
     if (channel === undefined)
       throw new WrongCondition(
-        '`message` names no channel',
+        '`message` needs a channel',
         `Write ${FORMS.message}: CHANNEL is a topic, exchange, queue, stream or subject.`,
       )
     return { on: 'message', channel, is: verb(rest, 'message') as 'sent' }
@@ -234,7 +234,7 @@ function verb(rest: string[], subject: keyof typeof VERBS): string {
 }
 
 const wrongRest = (rest: string[], subject: Subject): WrongCondition =>
-  new WrongCondition(`\`${rest.join(' ')}\` says nothing about a ${subject}`, `Write ${FORMS[subject]}.`)
+  new WrongCondition(`\`${rest.join(' ')}\` is not a valid condition for a ${subject}`, `Write ${FORMS[subject]}.`)
 
 /** Parses `gets 200 within 1s`, `returns 5xx`, `gets no response` or `fails after 3s`. */
 function outcomeOf(words: string[], subject: 'request' | 'service'): Outcome {

@@ -18,7 +18,7 @@ export function withStepDiffs(
   for (const file of Object.keys(files).filter((path) => path.startsWith('steps/') && !known.includes(path))) {
     const near = findClosestName(file, known)
     const help = `${near ? `Did you mean ${near}? ` : ''}The exercises with a \`when:\` line have these names: ${formatCodeList(known)}.`
-    problems.push({ file, line: 1, key: '', message: 'this file is the solution of no exercise', help })
+    problems.push({ file, line: 1, key: '', message: 'this file does not match any exercise', help })
   }
   const problemsBefore = problems.length
   let project = starter
@@ -37,7 +37,7 @@ export function withStepDiffs(
         file,
         line: lineOfHunk(diff, change, error.hunk),
         key: '',
-        message: `this change does not fit the files as the steps before it leave them: ${error.message}`,
+        message: `this diff does not apply after the earlier steps: ${error.message}`,
         help: 'The lines that begin with a space or - must occur exactly once. Update them, or add more of them.',
       })
       return step

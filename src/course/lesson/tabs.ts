@@ -2,7 +2,7 @@ import type { MarkdownIt, Token } from 'markdown-it'
 
 /**
  * In ::: tabs, each heading starts a tab. The tabs are radio buttons, so the browser switches them. The page remembers
- * the choice by `data-tab` (src/page/lesson/tabs.ts).
+ * the choice by `data-tab` (src/page/lesson/text/tabs.ts).
  */
 export function useTabs(md: MarkdownIt): void {
   md.core.ruler.after('inline', 'tabs', (state) => {

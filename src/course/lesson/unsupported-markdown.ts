@@ -16,7 +16,7 @@ const TAGS =
 const FOREIGN: { found: RegExp; what: string; help: string }[] = [
   {
     found: /\[\^[^\]\s]+\]/,
-    what: 'footnotes without a text',
+    what: 'undefined footnotes',
     help: 'Add a line at the end of the lesson that begins with the same mark and a colon: [^1]: ...',
   },
   {
@@ -27,16 +27,16 @@ const FOREIGN: { found: RegExp; what: string; help: string }[] = [
   {
     found: new RegExp(`</?(${TAGS})(\\s[^<>]*)?/?>`, 'i'),
     what: 'HTML',
-    help: 'Write it as Markdown, or as `code` where the tag itself is meant.',
+    help: 'Write it as Markdown, or as `code` if you mean the tag itself.',
   },
   {
     found: /https:\/\/[^\s)]+/,
-    what: 'addresses as links by themselves',
+    what: 'bare URLs as links',
     help: 'Write [words](https://...), or <https://...>.',
   },
 ]
 const AT_START: typeof FOREIGN = [
-  { found: /^\[[ xX]\]\s/, what: 'task lists', help: 'Write an ordinary list; what is to do belongs in ::: exercise.' },
+  { found: /^\[[ xX]\]\s/, what: 'task lists', help: 'Write an ordinary list, and put tasks in ::: exercise.' },
   { found: /^\[!\w+\]/, what: 'alerts such as [!NOTE]', help: 'Write ::: tip or ::: warning, closed by a line :::.' },
 ]
 
@@ -49,7 +49,7 @@ export function findUnsupportedSyntax(inline: Token): Finding[] {
       const written = pattern.exec(text)?.[0]
       if (written === undefined || seen.has(what)) continue
       seen.add(what)
-      found.push({ below, message: `the page shows no ${what}: "${written.trim()}" would stand there as text`, help })
+      found.push({ below, message: `lessons do not support ${what}: "${written.trim()}" would appear as text`, help })
     }
   }
   look(inline.content, 0, AT_START)
@@ -73,9 +73,9 @@ export function findUnsupportedSyntax(inline: Token): Finding[] {
 export function checkFenceLanguage(language: string): Omit<Finding, 'below'> | null {
   if (language === 'math')
     return {
-      message: 'the page shows no formulas: it would show the text',
+      message: 'lessons do not support formulas: this would appear as text',
       help: 'Write it in plain characters, such as 2ⁿ × 100 ms.',
     }
   const near = LANGUAGES.includes(language) || language === '' ? null : findClosestName(language, LANGUAGES)
-  return near === null ? null : { message: `\`${language}\` is no language here`, help: `Did you mean ${near}?` }
+  return near === null ? null : { message: `\`${language}\` is an unknown language`, help: `Did you mean ${near}?` }
 }

@@ -83,7 +83,7 @@ function explain(
     const allowed = keysFor(issue, schema)
     return issue.keys.map((name) => {
       const near = findClosestName(name, allowed)
-      const known = allowed.length === 0 ? 'Otherwise, remove it.' : `The keys here: ${formatCodeList(allowed)}.`
+      const known = allowed.length === 0 ? 'Otherwise, remove it.' : `Valid keys: ${formatCodeList(allowed)}.`
       // Between braces, a comma begins the next key.
       const guess = /^\d+%?$/.test(name)
         ? 'If it is part of a number, write a decimal point, as in `7.5`. '
@@ -94,7 +94,7 @@ function explain(
         file,
         line: lineOf([...issue.path, name]),
         key: [...issue.path, name].join('.'),
-        message: `\`${name}\` is not a key here`,
+        message: `\`${name}\` is not a valid key here`,
         help: guess + known,
       }
     })
@@ -116,12 +116,12 @@ const KINDS: Record<string, string> = {
 
 /** A value of the wrong type often comes from quotes that are missing, or that should not be there. */
 function wordsFor(message: string): string {
-  if (message === 'Invalid input') return 'this is not a value that fits here'
+  if (message === 'Invalid input') return 'this value is not valid here'
   const [, wanted = '', got = ''] = /expected (\w+), received (\w+)$/.exec(message) ?? []
   if (wanted === 'string' && (got === 'number' || got === 'boolean'))
-    return `a text is expected, and YAML reads this as a ${got}: put it in quotes`
+    return `text is expected, but YAML reads this as a ${got}: put it in quotes`
   if (wanted === 'string' && got === 'object')
-    return 'a text is expected, and YAML reads this as a map: if it has a colon, put it in quotes'
+    return 'text is expected, but YAML reads this as a map: if it has a colon, put it in quotes'
   if (wanted === '') return message
   const rule = `this must be ${KINDS[wanted] ?? wanted}`
   if (got === 'null') return `${rule}, but it is empty`
@@ -162,7 +162,7 @@ function helpAt(schema: z.ZodObject, path: Path): string {
     const description = own ? describedBy(own) : undefined
     if (description) return `${description}.`
   }
-  return `The keys here: ${formatCodeList(Object.keys(schema.shape))}.`
+  return `Valid keys: ${formatCodeList(Object.keys(schema.shape))}.`
 }
 
 const describedBy = (schema: z.core.$ZodType): string | undefined => z.globalRegistry.get(schema)?.description

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini'
 import type { LabEvent } from '../../contract/events.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { Plan } from './plan.ts'
 import { isScripted, type CommandEvent } from './rules.ts'
@@ -39,17 +40,9 @@ export class Observations {
     const lines = (this.#begun + event.text).split('\n')
     this.#begun = lines.pop()!
     for (const line of lines) {
-      const read = lineSchema.safeParse(jsonIn(line))
+      const read = lineSchema.safeParse(parseJson(line))
       if (read.success) this.seen.push({ seq: event.seq, t: event.t, ...read.data })
     }
-  }
-}
-
-function jsonIn(line: string): unknown {
-  try {
-    return JSON.parse(line)
-  } catch {
-    return null
   }
 }
 

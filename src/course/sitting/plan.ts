@@ -50,8 +50,10 @@ export interface Plan {
 export function planSitting(lesson: SittingLesson, { seed, day }: { seed: number; day?: string | undefined }): Plan {
   const { sitting } = lesson
   if (day === undefined) return planWithTasks(lesson, seed, drawTasks(sitting, seed))
+  const task = taskOfDay(filterActiveTasks(sitting.tasks), day)
   return planWithTasks({ ...lesson, minutes: DAILY_MINUTES, sitting: { ...sitting, count: 1, report: false } }, seed, [
-    taskOfDay(filterActiveTasks(sitting.tasks), day),
+    // Otherwise every repair would count as quick.
+    { ...task, minutes: Math.min(task.minutes, DAILY_MINUTES / 2) },
   ])
 }
 

@@ -58,7 +58,7 @@ export function findSittingFlaw(record: SittingRecord, plan: Plan, extraMinutes 
   if (record.edition !== computeSittingEdition(plan)) return 'the sitting was drawn from another edition of the lesson'
   if (handedIn === null) return 'the sitting was not handed in'
   if ((record.extraMinutes ?? 0) !== extraMinutes)
-    return `the sitting states extra time (${record.extraMinutes ?? 0} min) that nothing confirms. Use \`faultline grade --times\` with the times.csv of the school that dealt it`
+    return `the sitting claims ${record.extraMinutes ?? 0} min of extra time, which is unconfirmed. Use \`faultline grade --times\` with the times.csv of the school that ran it`
   if (handedIn > plan.limit + extraMinutes * MINUTE) return 'the sitting was handed in after its time was up'
   for (const [i, { t, command }] of commands.entries()) {
     if (t > handedIn + GRACE) return `command ${i + 1} came after the sitting was handed in`

@@ -26,7 +26,8 @@ export function shareLine(
     squareOf(counted.filter(({ t }) => Math.floor(t / MINUTE) === minute)),
   )
   const outcome = took === null ? 'not repaired' : `repaired in ${minutesText(took)}${passed ? '' : ', but not passed'}`
-  return `Faultline ${day} ${squares.join('')} ${outcome}, ${customersText(counted.filter(({ ok }) => !ok).length)} let down`
+  // The mark for customers who were let down counts only the ordinary ones, so this number has another word.
+  return `Faultline ${day} ${squares.join('')} ${outcome}, ${customersText(counted.filter(({ ok }) => !ok).length)} affected`
 }
 
 function squareOf(seen: Observation[]): string {

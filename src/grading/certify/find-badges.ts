@@ -48,6 +48,6 @@ export async function findBadges(issuer: IssuerFolder, what: string): Promise<Re
   const lines = await Promise.all(found.map((entry) => badgeLine(entry, issuer)))
   throw new UsageError(
     `Several learners are called "${escapeControlChars(what)}". ` +
-      `Give a certificate number or an email address:\n${lines.join('\n')}`,
+      `Use a certificate number or an email address:\n${lines.join('\n')}`,
   )
 }

@@ -75,7 +75,7 @@ export class IssuerFolder {
     const source = await readText(path.join(dir, 'issuer.yaml'))
     if (source === null) {
       throw new UsageError(
-        `${dir} is not an issuer's folder: it has no issuer.yaml. Make one: ` + `npx faultline issuer new ${dir}`,
+        `${dir} is not an issuer's folder: it has no issuer.yaml. Create one: ` + `npx faultline issuer new ${dir}`,
       )
     }
     const settings = parseSettings(source, dir)
@@ -127,18 +127,18 @@ export class IssuerFolder {
     const { keys } = this.trusted
     const newKey = `npx faultline issuer key ${this.dir}`
     if (keys.length === 0 || this.isKeyless) {
-      throw new UsageError(`The issuer has no key that may sign. Make one: ${newKey}`)
+      throw new UsageError(`The issuer has no valid signing key. Create one: ${newKey}`)
     }
     const file = path.join(this.dir, 'private', `${keys.length}.jwe`)
     const locked = (await readText(file))?.trim()
     if (locked === undefined || !/^([\w-]+\.){4}[\w-]{22}$/.test(locked)) {
       const state = locked === undefined ? 'missing' : 'damaged'
       throw new UsageError(
-        `The signing key ${file} is ${state}. ` + `Restore it from your backup, or make a new one: ${newKey}`,
+        `The signing key ${file} is ${state}. ` + `Restore it from your backup, or create a new one: ${newKey}`,
       )
     }
     return unlockSigningKey(locked, passphrase, keys.at(-1)!.kid).catch(() => {
-      throw new UsageError('This is not the passphrase of the signing key.')
+      throw new UsageError('Wrong passphrase for the signing key.')
     })
   }
 
@@ -194,6 +194,6 @@ async function readRevokedBits(file: string): Promise<number[]> {
   try {
     return token === null ? [] : readRevokedIndexes(token)
   } catch {
-    throw new UsageError(`${file} is damaged. Restore it from your website, or delete it: the register can replace it.`)
+    throw new UsageError(`${file} is damaged. Restore it from your website, or delete it to have it rebuilt.`)
   }
 }

@@ -11,13 +11,13 @@ export const issuerSchema = z.strictObject({
   name: z.string().min(1).describe('Who issues the badges, such as the name of a school'),
   url: z
     .url({ protocol: /^https$/, error: 'this is not an address that begins with https://' })
-    .describe('Where the folder public/ can be reached, such as https://school.example/badges'),
-  email: z.email().optional().describe('Where questions about badges go'),
+    .describe('Where the public/ folder is published, such as https://school.example/badges'),
+  email: z.email().optional().describe('The contact address for questions about badges'),
   conditions: z
     .string()
     .optional()
     .describe('How badges are earned besides the checks, such as: Supervised by the school, two hours'),
-  logo: z.string().optional().describe('An SVG, PNG or JPEG file in this folder, to show on white, such as logo.svg'),
+  logo: z.string().optional().describe('An SVG, PNG or JPEG file in this folder, shown on white, such as logo.svg'),
   colour: z
     .string()
     .refine((text) => parseHex(text) !== null, 'this is not a colour')
@@ -63,10 +63,10 @@ export async function readPicture(file: string, source: string): Promise<Picture
     throw new UsageError(`${file} (${source}) ${why}`)
   }
   const bytes = await readFile(file).catch(() => refuse('cannot be read. Check the name of the file.'))
-  if (bytes.length > MAX_PICTURE_BYTES) refuse('is larger than 1 MB. Scale it down: 600 pixels are wide enough.')
+  if (bytes.length > MAX_PICTURE_BYTES) refuse('is larger than 1 MB. Scale it down: a width of 600 pixels is enough.')
   const { extension, type } =
     PICTURE_TYPES.find(({ pattern }) => pattern.test(bytes.toString('latin1'))) ??
-    refuse('is not a complete SVG, PNG or JPEG picture. Export it in one of these formats.')
+    refuse('is not a complete SVG, PNG or JPEG image. Export it in one of these formats.')
   return { bytes, extension, dataUrl: `data:${type};base64,${bytes.toString('base64')}` }
 }
 

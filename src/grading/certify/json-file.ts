@@ -22,12 +22,12 @@ export async function readJson<T>(file: string, schema: z.ZodType<T>, wayOut: st
   try {
     value = JSON.parse(text)
   } catch {
-    throw new UsageError(`${file} is damaged: it is ${text.trim() === '' ? 'empty' : 'not complete JSON'}. ${wayOut}`)
+    throw new UsageError(`${file} is damaged: it is ${text.trim() === '' ? 'empty' : 'not valid JSON'}. ${wayOut}`)
   }
   const { data, error } = schema.safeParse(value)
   if (!error) return data
   const where = error.issues[0]!.path.join('.')
-  throw new UsageError(`${file} is damaged, or another kind of file${where && `: \`${where}\` is wrong`}. ${wayOut}`)
+  throw new UsageError(`${file} is damaged, or of the wrong type${where && `: \`${where}\` is wrong`}. ${wayOut}`)
 }
 
 export const jsonText = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`

@@ -15,7 +15,7 @@ export const nameLessonsAsGraded = (
     const names = earlier.find((edition) => edition.id === id)?.names
     if (names === undefined)
       throw new UsageError(
-        `${lesson.id} has changed since this class was graded, and the edition that graded it is not archived. Grade the class again, or give the course as it was then.`,
+        `${lesson.id} has changed since this class was graded, and the edition that graded it is not archived. Grade the class again, or pass the course as it was then.`,
       )
     return { ...lesson, title: names.title, objectives: names.objectives }
   })

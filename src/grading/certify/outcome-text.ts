@@ -33,7 +33,7 @@ export async function explainNotSigned(learner: string, achievement: string, dec
       const other =
         valid &&
         ` Their certificate ${await computeCertificateNumber(valid.entry.token)} is still valid: ` +
-          'revoke it if it should not be.'
+          'revoke it too if necessary.'
       return (
         `${learner} gets no badge for ${achievement}: ${whose} for ${badge.name} was revoked (${entry.revoked}). ` +
         `To sign a new one: ${reissue}${other ?? ''}`

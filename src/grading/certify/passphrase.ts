@@ -8,7 +8,7 @@ export async function askPassphrase(question: string): Promise<string> {
   if (given !== undefined && given !== '') return given
   if (!process.stdin.isTTY)
     throw new UsageError(
-      'The signing key needs its passphrase. Put it into the environment variable FAULTLINE_PASSPHRASE, or run the command on a terminal.',
+      'The signing key needs its passphrase. Set the environment variable FAULTLINE_PASSPHRASE, or run the command in a terminal.',
     )
   process.stderr.write(`${question}: `)
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() })
@@ -27,7 +27,7 @@ export async function askNewPassphrase(): Promise<string> {
   if (passphrase.length < 8) {
     throw new UsageError('The passphrase is too short: use at least 8 characters, or better, several words.')
   }
-  if ((await askPassphrase('The same again')) !== passphrase) {
+  if ((await askPassphrase('Repeat the passphrase')) !== passphrase) {
     throw new UsageError('The two passphrases differ. Nothing was changed.')
   }
   return passphrase

@@ -34,7 +34,7 @@ export async function verifierPage({ settings: { name, email }, branding, truste
   const contact =
     email === undefined
       ? ''
-      : ` Questions go to <a href="mailto:${escapeUntrusted(email)}">${escapeUntrusted(email)}</a>.`
+      : ` For questions, contact <a href="mailto:${escapeUntrusted(email)}">${escapeUntrusted(email)}</a>.`
   const body = `
 <header><div>${logo ? `<img src="${logo.dataUrl}" alt="">` : ''}<h1>${escapeUntrusted(name)}</h1>
 <p>Certificate verification</p></div></header>
@@ -56,7 +56,7 @@ spellcheck="false"><button>Verify</button></div>
 <footer>Each certificate is backed by a signed Open Badge 3.0, which your browser verifies.${contact}</footer>
 <template id="email-form"><form><label for="email">Check an email address</label>
 <div class="field"><input id="email" type="email" required><button>Check</button></div>
-<output></output><p class="hint">The badge holds only a hash of its holder's address. What you type is not sent
+<output></output><p class="hint">The badge stores only a hash of its holder's address. What you type is not sent
 anywhere.</p></form></template>
 <script type="application/json" id="settings">${settings}</script>`
   return htmlPage({ title: `Verify a certificate from ${name}`, stylesheet: 'verifier.css', colours, body, script })

@@ -38,12 +38,19 @@ export interface ArchiveRequest {
   /** As in `Update`; the whole course if there are none. */
   folders?: readonly string[]
   message?: string | undefined
+  /** The whole course's lessons, if they are loaded already. */
+  loaded?: readonly LessonOnDisk[] | undefined
 }
 
 /** [D42] Works out how to bring the archives of some folders up to date, and of the lessons made from them. */
-export async function planUpdates(course: Course, { folders, message }: ArchiveRequest = {}): Promise<Update[]> {
+export async function planUpdates(
+  course: Course,
+  { folders, message, loaded: all }: ArchiveRequest = {},
+): Promise<Update[]> {
   const numbered = isNumbered(course) ? completeEditions(course) : null
-  const lessons = await lessonsMadeFrom(course, folders)
+  const lessons = new Map(
+    (all ?? (await lessonsMadeFrom(course, folders))).map((one) => [`lessons/${one.lesson.id}`, one]),
+  )
   const ids = [...lessons.values()].map(({ lesson }) => lesson.id)
   const edited = numbered ? (folders ?? numbered.folders) : []
   const updates: Update[] = []
@@ -107,7 +114,7 @@ function completeEditions(course: Course): NumberedEditions {
   if (lost === undefined) return editions
   throw new UsageError(
     `edition ${lost} of the lessons can no longer be restored: a released lesson or an archive has been removed, ` +
-      'renamed, copied or edited. `git status` shows which. Put it back, or delete the editions.jsonl of a copy.',
+      'renamed, copied or edited. `git status` shows which. Restore it, or delete the editions.jsonl of a copy.',
   )
 }
 
@@ -117,8 +124,8 @@ const sourcesOf = (course: Course, lesson: string): string[] =>
     return isFile(file) ? fs.readFileSync(file, 'utf8') : ''
   })
 
-/** The lessons to archive, by their folders. Only the whole course includes the built-in lessons that it has chosen. */
-async function lessonsMadeFrom(course: Course, folders?: readonly string[]): Promise<Map<string, LessonOnDisk>> {
+/** The lessons to archive. Only the whole course includes the built-in lessons that it has chosen. */
+async function lessonsMadeFrom(course: Course, folders?: readonly string[]): Promise<LessonOnDisk[]> {
   const isInCourse = (id: string): boolean => course.lessons.some((one) => one.id === id && !one.isBuiltIn)
   const isWanted = (id: string): boolean =>
     folders?.includes(`lessons/${id}`) ||
@@ -130,5 +137,5 @@ async function lessonsMadeFrom(course: Course, folders?: readonly string[]): Pro
   const lessons = await loadBareLessons(course, [...places, ...builtIn])
   const fatal = dedupeProblems(lessons.flatMap((one) => prefixProblemPaths(one.folder, one.fatal)))
   if (fatal.length > 0) throw new UsageError('nothing was archived, because of these problems:', fatal)
-  return new Map(lessons.map((one) => [`lessons/${one.lesson.id}`, one]))
+  return lessons
 }

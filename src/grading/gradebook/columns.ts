@@ -50,9 +50,9 @@ export function findGradeColumn(
           ['', '-'].includes(readCellText(cells[i])) || isExcused(cells[i]) || !Number.isNaN(parseCellNumber(cells[i])),
       ))
   const [index, ...others] = called.filter(holdsPoints)
-  if (index === undefined) return `the column "${heads[called[0]!]}" does not hold points. Export the grades as "Real"`
+  if (index === undefined) return `the column "${heads[called[0]!]}" has no points. Export the grades as "Real"`
   if (others.length > 0)
-    return `${[index, ...others].map((i) => `"${heads[i]}"`).join(' and ')} all fit. Name one with --column, or as \`column\` in grading.yaml`
+    return `${[index, ...others].map((i) => `"${heads[i]}"`).join(' and ')} all match. Choose one with --column, or as \`column\` in grading.yaml`
   const head = heads[index]!
   const stated = layout.maxima ? parseCellNumber(layout.maxima.cells[index]) : NaN
   if (stated > 0 && outOf !== undefined && outOf !== stated)
@@ -61,10 +61,10 @@ export function findGradeColumn(
   const isOurs = layout.kind === 'other' && head === kindless(head)
   const maximum = stated > 0 ? stated : (outOf ?? (isOurs ? MOODLE_MAXIMUM : undefined))
   if (maximum === undefined)
-    return `it does not say what the maximum of the column "${head}" is. Give it with --out-of N, or as \`out_of\` in grading.yaml`
+    return `the maximum of the column "${head}" is unknown. Set it with --out-of N, or as \`out_of\` in grading.yaml`
   const above = layout.people.find(({ cells }) => parseCellNumber(cells[index]) > maximum)
   if (above && !(stated > 0))
-    return `line ${above.line} has ${above.cells[index]} in the column "${head}", so its maximum cannot be ${maximum}. Give the right one with --out-of N`
+    return `line ${above.line} has ${above.cells[index]} in the column "${head}", so its maximum cannot be ${maximum}. Set the maximum with --out-of N`
   return { index, title: head, maximum }
 }
 
@@ -76,7 +76,7 @@ export function worksheetColumn({ head, rows }: Table): Column | string {
   const status = head.findIndex((title) => /^(status|statut|estado|stato)$/i.test(readCellText(title)))
   const at = named >= 0 ? named : head.findLastIndex((_, i) => i > status + 1 && isMaximum(i))
   if (at < 0 || !isMaximum(at))
-    return 'it has no maximum grade, so the assignment is probably graded on a scale. Give it a number of points in Moodle'
+    return 'it has no maximum grade, so the assignment is probably graded on a scale. Set its grade type to "Point" in Moodle'
   return { index: at - 1, title: readCellText(head[at - 1]), maximum: parseCellNumber(rows[0]!.cells[at]) }
 }
 

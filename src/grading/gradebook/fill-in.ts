@@ -110,7 +110,7 @@ export function writeGradesIntoTable(
     }
     if (locked.length > 0)
       problems.push(
-        `${id}: Moodle will ignore the new grades of ${formatTruncatedList(locked, 10)}, because the worksheet says that theirs cannot be changed. They are locked or overridden in Moodle's gradebook; an import under Grades overrides them. Clear that there and download the worksheet again, or give the gradebook's export as --gradebook.`,
+        `${id}: Moodle will ignore the new grades of ${formatTruncatedList(locked, 10)}, because their grades are locked or overridden in Moodle's gradebook (an import under Grades counts as an override). Remove the lock or override and download the worksheet again, or pass the gradebook's export as --gradebook.`,
       )
     const absent = excused
       .filter(({ lesson, learner }) => lesson === id && rowOf.get(learner))
@@ -118,17 +118,17 @@ export function writeGradesIntoTable(
     if (isCanvas) for (const learner of absent) rowOf.get(learner)![index] = 'EX'
     else if (absent.length > 0)
       notes.push(
-        `${id}: a file cannot excuse learners in Moodle. Exclude the grade there for ${formatTruncatedList(absent, 10)}.`,
+        `${id}: Moodle cannot import excused grades. Exclude the grade in Moodle for ${formatTruncatedList(absent, 10)}.`,
       )
     const scale =
       column.maximum === pointsMax ? `out of ${pointsMax}` : `scaled from ${pointsMax} to ${column.maximum} points`
     notes.push(
       `${id}: the grades are in the ${column.index === undefined ? 'new ' : ''}column "${column.title}", ${scale}.${column.index === undefined ? ' To use an existing one, name it with --column or in grading.yaml.' : ''}`,
     )
-    if (kept.length > 0) notes.push(`${id}: excused in the gradebook, and left so: ${formatTruncatedList(kept, 10)}.`)
+    if (kept.length > 0) notes.push(`${id}: left as excused in the gradebook: ${formatTruncatedList(kept, 10)}.`)
     if (foreign.length > 0)
       problems.push(
-        `${id}: the gradebook already has other grades, which were left as they are: ${formatTruncatedList(foreign, 10)}. To keep one, give those points as an override in grading.yaml. To replace it, empty its cell in ${table.file}.`,
+        `${id}: the gradebook already has different grades, which were left as they are: ${formatTruncatedList(foreign, 10)}. To keep one, set those points as an override in grading.yaml. To replace it, empty its cell in ${table.file}.`,
       )
   }
   const unmatched = [

@@ -56,6 +56,6 @@ export class Catalogue {
   expectedFiles(id: string): string {
     const lesson = this.graded.get(id)
     if (!lesson) return 'the files of a lesson'
-    return lesson.sitting ? 'the file that "Save the sitting" makes' : formatTruncatedList(filesToEdit(lesson))
+    return lesson.sitting ? 'the file downloaded with "Save the sitting"' : formatTruncatedList(filesToEdit(lesson))
   }
 }

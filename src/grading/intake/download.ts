@@ -25,8 +25,8 @@ export async function unpackDownload(file: string, place: string, folder: string
     skipped: (name) => leave(name, 'it is a link, not a file'),
     wants(name, size) {
       if ((bytes += size) > MAX_DOWNLOAD_BYTES) throw tooLarge(MAX_DOWNLOAD_BYTES)
-      if (++files > MAX_FILES) throw new Error(`it holds more than ${MAX_FILES} files`)
-      if (!isInside(name)) leave(name, 'its name leads out of the folder')
+      if (++files > MAX_FILES) throw new Error(`it contains more than ${MAX_FILES} files`)
+      if (!isInside(name)) leave(name, 'its path points outside the folder')
       return isInside(name) && !name.split('/').some(isJunkFile)
     },
   }
@@ -34,7 +34,7 @@ export async function unpackDownload(file: string, place: string, folder: string
     .then((content) => unpack(content, path.basename(file), selection))
     .catch((error: unknown) => {
       throw new UsageError(
-        `${place} cannot be unpacked: ${getErrorMessage(error)}. Download it again, or unpack it yourself and give the folder.`,
+        `${place} cannot be unpacked: ${getErrorMessage(error)}. Download it again, or unpack it yourself and pass the folder.`,
       )
     })
   await mkdir(folder, { recursive: true })

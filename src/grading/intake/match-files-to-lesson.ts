@@ -43,7 +43,7 @@ function placeFiles(files: Files, lesson: LessonFiles): Placement | PlacementFai
   const rearranged = rearrangedRoots(files, lesson)
   const roots = outermost([...rearranged, ...names.flatMap((name) => asked.flatMap((file) => rootOf(name, file)))])
   if (roots.length > 1)
-    return ambiguous(`it holds ${roots.length} copies of the project (${formatTruncatedList(roots)})`)
+    return ambiguous(`it contains ${roots.length} copies of the project (${formatTruncatedList(roots)})`)
   const [root] = roots
   const placement: Placement = new Map(
     root === undefined
@@ -81,7 +81,7 @@ function placeFiles(files: Files, lesson: LessonFiles): Placement | PlacementFai
 }
 
 const ambiguous = (what: string): PlacementFailure => ({
-  problem: `${what}. Remove the one that does not count`,
+  problem: `${what}. Remove the one that should not be graded`,
   isAmbiguous: true,
 })
 

@@ -65,7 +65,7 @@ export async function sortBundle(top: Bundle, catalogue: Catalogue, assignment?:
     for (const name of own.rest) {
       if (!isArchiveName(name)) sorted.unused.push({ place: bundle.placeOf(name), why: NOT_IN_PROJECT })
       else if (depth >= MAX_DEPTH || queue.length >= MAX_ARCHIVES || characters > MAX_CHARACTERS) {
-        const problem = 'it lies too deep within other archives, or among too many. Unpack it yourself'
+        const problem = 'it is nested too deeply in other archives, or there are too many. Unpack it yourself'
         sorted.rejected.push({ place: bundle.placeOf(name), lesson: '', problem })
       } else {
         const nested = await openNestedArchive(bundle, name, toFileBytes(bundle.files[name]!))
@@ -99,7 +99,7 @@ class Sorting implements SortedBundle {
   run(): void {
     const { place, problem } = this.#bundle
     const named = this.#catalogue.namedBy(this.#bundle, this.#assignment)
-    if (problem !== '') return this.#reject(place, named, `${problem}. A new zip of the project is needed`, [])
+    if (problem !== '') return this.#reject(place, named, `${problem}. Submit a new zip of the project`, [])
     const damaged = this.#takeSittings()
     const grouped = this.#takeLessonFolders()
 
@@ -113,11 +113,11 @@ class Sorting implements SortedBundle {
     } else if (lesson !== undefined) this.#take(place, lesson, loose, isSpare)
     else if (!isSpare) {
       const example = getLessonFolderName([...this.#catalogue.graded.keys()][0]!)
-      const wayOut = `Use --lesson, or put the name of the lesson's folder, such as ${example}, into its name`
+      const wayOut = `Use --lesson, or put the name of the lesson's folder, such as ${example}, in the submission's name`
       this.#reject(
         place,
         undefined,
-        `nothing says which lesson it is for (found ${formatTruncatedList(work)}). ${wayOut}`,
+        `its lesson could not be identified (found ${formatTruncatedList(work)}). ${wayOut}`,
         work,
       )
     }

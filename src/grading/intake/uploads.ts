@@ -102,7 +102,7 @@ export async function findUploads(
     .catch(() => null)
   if (!found || !(found.isDirectory() || isArchiveName(place))) {
     throw new UsageError(
-      `${place} is neither a folder nor an archive. Give the platform's download, or a folder with a folder or a file for each learner.`,
+      `${place} is neither a folder nor an archive. Pass the platform's download, or a folder with a folder or a file for each learner.`,
     )
   }
   await open({ path: place, place, name: '' }, found.isDirectory(), 0)

@@ -46,7 +46,7 @@ export interface Reliance {
 }
 
 const HOW =
-  "Give the times with --times FILE: Moodle's grading worksheet, or a table with the columns learner and submitted (docs/teaching/GRADING.md)."
+  "Pass the submission times with --times FILE: Moodle's grading worksheet, or a table with the columns learner and submitted (docs/teaching/GRADING.md)."
 
 /**
  * [GR4] Finds out which attempts at one lesson are late. Throws a UsageError rather than guess.
@@ -87,7 +87,7 @@ export async function resolveAttemptTimings(
 
   const undated = open.filter(({ timeSource, isAfter }) => timeSource === 'download' && isAfter)
   if (undated.length > 0)
-    stop(`it has a deadline, but the archive does not say when these learners submitted: ${names(undated)}.\n${HOW}`)
+    stop(`a deadline is set, but the archive has no submission time for these learners: ${names(undated)}.\n${HOW}`)
   const markedOnly = open.filter(
     ({ late, isKnown, extension }) => late && !isKnown && (policy.penaltyPerDay > 0 || extension),
   )
@@ -99,15 +99,15 @@ export async function resolveAttemptTimings(
 
   const notes: string[] = []
   if (due && !timeZone && timed.some(({ listed }) => listed && listed.time.offset === undefined)) {
-    notes.push(`times without a time zone were read in that of the deadline, ${timeText(due.at, due.offset)}.`)
+    notes.push(`times without a time zone were read in the deadline's time zone, ${timeText(due.at, due.offset)}.`)
   }
   if (due && open.some(({ timeSource }) => timeSource === 'canvas')) {
-    notes.push("work from Canvas is late if Canvas has marked it so. The assignment's own deadline counts, not `due`.")
+    notes.push('work from Canvas is late if Canvas has marked it as late. The deadline in Canvas counts, not `due`.')
   }
   const lateByFile = open.filter(({ timeSource, late }) => timeSource === 'file' && late)
   if (lateByFile.length > 0 && !reliance.trustsFiles && !hasPenalty)
     notes.push(
-      `these learners are late only by the time of their files, which copying can change: ${names(lateByFile)}.`,
+      `these learners are late only according to file timestamps, which copying can change: ${names(lateByFile)}.`,
     )
   const disputed = open.some(({ marker }) => marker)
     ? open.filter(({ marker, late, extension }) => marker !== undefined && marker !== late && !extension)
@@ -117,7 +117,7 @@ export async function resolveAttemptTimings(
       `Moodle and grading.yaml disagree about whether these learners are late: ${names(disputed)}. Check the deadline and its time zone.`,
     )
   if (!due && hasPenalty && open.some(({ marker, extension }) => marker === undefined && !extension)) {
-    notes.push('grading.yaml has a penalty but no `due`, so only work that the platform marks as late gets it.')
+    notes.push('grading.yaml has a penalty but no `due`, so only work that the platform marks as late is penalised.')
   }
   return {
     timings: timed.map(({ at, timeSource, late, daysLate }) => ({ at, timeSource, late, daysLate })),
@@ -160,6 +160,6 @@ function explainDoubt(
   if (late && !extension && unmatchedExtensions.length > 0)
     return `an extension may be meant for a learner who is late.\n${unmatchedExtensions.join('\n')}`
   if (late && timeSource === 'file' && !trustsFiles)
-    return `some work is late only by the time of its files, which copying changes.\n${HOW} If the files' times are right, add --trust-file-times.`
+    return `some work is late only according to file timestamps, which copying can change.\n${HOW} If the timestamps are right, add --trust-file-times.`
   return ''
 }

@@ -113,10 +113,10 @@ export class SubmissionTimes {
           "Write the name of the lesson's folder. If it is a class's own lesson, add it to the course (docs/teaching/GRADING.md).",
         )
       else if (!learner && found.some(({ length }) => length > 1))
-        complain(row, 'this row could be about several learners', 'Write a login or an address.')
+        complain(row, 'this row could refer to several learners', 'Write a login or an address.')
       else if (!learner) unknown.push(`${texts.at(-1)} (line ${row.line})`)
       else if (this.#byLearner.get(learner)?.has(lesson))
-        complain(row, `${learner.name} has a time already`, 'Keep one row for each learner, or add a column "lesson".')
+        complain(row, `${learner.name} is listed twice`, 'Keep one row for each learner, or add a column "lesson".')
       else
         this.#byLearner.set(
           learner,

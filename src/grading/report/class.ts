@@ -134,8 +134,7 @@ function mistakesOf(results: Results): Part {
 
 function placesOf(results: Results): Part {
   const rows = (results.places ?? []).map(({ lesson, name, learners }) => {
-    const place =
-      name === null ? 'No place was found' : name === '' ? 'Outside any function' : html`<code>${name}</code>`
+    const place = name === null ? 'Not located' : name === '' ? 'Outside any function' : html`<code>${name}</code>`
     const who = learners.map(({ learner, located }) => {
       const lines = located.map(({ file, from }) => `${file}:${from}`).join(', ')
       return html`${linkTo(learner)}${lines !== '' && html` <span class="soft">(${lines})</span>`}`
@@ -147,7 +146,7 @@ function placesOf(results: Results): Part {
   return (
     rows.length > 0 &&
     html`<section><h2>Where learners went wrong</h2>
-<p class="soft">With a change in this place, a learner’s failed checks pass. Places have the names of the model solution.</p>${folded(rows, 5, show)}</section>`
+<p class="soft">Changing the code in this place makes the learner’s failed checks pass. Functions are named as in the model solution.</p>${folded(rows, 5, show)}</section>`
   )
 }
 
@@ -163,7 +162,7 @@ function similarOf(results: Results): Part {
   return (
     rows.length > 0 &&
     html`<section><h2>Similar submissions</h2>
-<p class="soft">These pairs share code that neither the lesson nor most of the class has. Compare them before you draw a conclusion.</p>${folded(rows, 5, show)}</section>`
+<p class="soft">These pairs share code that is neither part of the lesson nor common in the class. Compare them before you draw a conclusion.</p>${folded(rows, 5, show)}</section>`
   )
 }
 

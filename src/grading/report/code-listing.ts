@@ -91,7 +91,7 @@ export function renderCodeListing(
       ? run.lines
       : html`<details><summary>${plural(run.lines.length, 'more line')}</summary>${run.lines}</details>`,
   )
-  return html`<figure><figcaption>${file}${isCut && ' (only its beginning)'}</figcaption>${body}</figure>`
+  return html`<figure><figcaption>${file}${isCut && ' (truncated)'}</figcaption>${body}</figure>`
 }
 
 function coloured({ kind, text }: Token): Part {

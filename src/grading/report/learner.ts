@@ -78,14 +78,14 @@ function standingOf(
   const { listings, more } = grade.sitting ? { listings: [], more: 0 } : report.codeOf(best.key)
   const earned = roundPoints(grade.points + (best.marks ?? 0))
   const sentences = [
-    override && `The instructor has set these points. Without the override, it would be ${best.counted}.`,
+    override && `The instructor has set these points. Without the override, the grade would be ${best.counted}.`,
     best.marks !== undefined && `Marking added ${plural(best.marks, 'point')}.`,
     !override &&
       best.counted < earned &&
       `The ${best.marks ? 'work earned' : 'checks gave'} ${plural(earned, 'point')}. ${percent(1 - best.counted / earned)} was deducted for lateness.`,
     !override &&
       roundPoints(points - bonus) > best.counted &&
-      'A sitting that did not pass earned more, and the grade has its points.',
+      'The grade uses the points of another sitting, which scored higher but did not pass.',
     bonus > 0 && `The grade includes a bonus of ${plural(bonus, 'point')}.`,
     ...best.notes,
     ...(grade.sitting?.notes ?? []),
@@ -146,7 +146,7 @@ const SOURCES = {
   table: 'from the table of times',
   worksheet: 'from Moodle',
   commit: 'the time of the commit',
-  file: 'the time of the file',
+  file: "the file's timestamp",
 }
 
 function attemptOf(attempt: GradedAttempt, isBest: boolean, offset: number, placeOf: (place: string) => string): Html {

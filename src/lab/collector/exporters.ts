@@ -95,14 +95,7 @@ function readOtlp(field: Field, isGrpc: boolean, storages: readonly string[]): C
     urls: { traces: urlOf('traces'), metrics: urlOf('metrics'), logs: urlOf('logs') },
     retry: readRetry(settings.get('retry_on_failure')),
     ...readQueue(settings.get('sending_queue'), storages),
-    headers: headers
-      ? Object.fromEntries(
-          ownFields(headers, '`headers`', '{x-team: shop}').map((one) => [
-            one.key.slice(headers.key.length + 1),
-            asText(one, 'shop') ?? '',
-          ]),
-        )
-      : {},
+    headers: readTextMap(headers, '`headers`', '{x-team: shop}'),
   }
 }
 
@@ -216,16 +209,15 @@ function readPrometheusExporter(field: Field): CollectorExporter {
     port,
     namespace: settings.has('namespace') ? (asText(settings.get('namespace')!, 'shop') ?? '') : '',
     expiry: readDuration(settings.get('metric_expiration'), 300_000),
-    labels: labels
-      ? Object.fromEntries(
-          ownFields(labels, '`const_labels`', '{team: shop}').map((one) => [
-            one.key.slice(labels.key.length + 1),
-            asText(one, 'shop') ?? '',
-          ]),
-        )
-      : {},
+    labels: readTextMap(labels, '`const_labels`', '{team: shop}'),
     withResource: flag(conversion.get('enabled'), false),
     withSuffixes: flag(settings.get('add_metric_suffixes'), true),
     withTimes: flag(settings.get('send_timestamps'), false),
   }
+}
+
+function readTextMap(map: Field | undefined, name: string, example: string) {
+  if (!map) return {}
+  const fields = ownFields(map, name, example)
+  return Object.fromEntries(fields.map((one) => [one.key.slice(map.key.length + 1), asText(one, 'shop') ?? '']))
 }

@@ -43,7 +43,7 @@ function checkEnvironments(services: ReadService[], problems: Problems): void {
     problems.add(
       place,
       `services.${name}`,
-      `an environment of the function \`${owner}\` has the name ${name}, too`,
+      `the function \`${owner}\` already uses the name ${name} for one of its instances`,
       'Give this service another name.',
     )
   }
@@ -58,7 +58,7 @@ function checkVolumes(services: ReadService[], declared: Set<string>, problems: 
         place,
         `services.${service.name}.volumes`,
         `the volume \`${name}\` is not declared`,
-        `${near ? `Did you mean \`${near}\`? ` : ''}Declare it at the top level: volumes: {${name}: {}}. A folder of the project begins with ./`,
+        `${near ? `Did you mean \`${near}\`? ` : ''}Declare it at the top level: volumes: {${name}: {}}. To mount a project folder, begin its path with ./`,
       )
     }
   }
@@ -142,7 +142,7 @@ function checkPublished(services: ReadService[], problems: Problems): void {
           place,
           key,
           `${service.replicas} replicas cannot all publish port ${host}`,
-          `Write the container's port only ("${service.published[i]!.container}"): callers reach the replicas by the name ${service.name}.`,
+          `Write only the container's port ("${service.published[i]!.container}"): callers reach the replicas by the name ${service.name}.`,
         )
       }
       owners.set(host, owner ?? service.name)

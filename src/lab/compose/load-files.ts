@@ -84,8 +84,8 @@ function extended(name: string, services: MapTree, path: string, loading: Loadin
     loading.problems.add(
       written,
       key,
-      '`extends` names no service',
-      'Write extends: {service: base}, with `file` where it is in another file.',
+      '`extends` needs a `service`',
+      'Write extends: {service: base}, and add `file` if the service is in another file.',
     )
     return rest
   }
@@ -126,7 +126,7 @@ function servicesOf(
         place,
         key,
         `there is no file ${file}`,
-        'Paths are relative to the Compose file and stay within the project.',
+        'Paths are relative to the Compose file and must stay inside the project.',
       )
     return null
   }
@@ -170,7 +170,7 @@ function loadIncluded(item: Tree, key: string, path: string, loading: Loading): 
     loading.problems.add(
       item,
       key,
-      names.length === 0 ? 'an `include` without a path' : `${names.join(', ')} is outside the project`,
+      names.length === 0 ? 'this `include` has no path' : `${names.join(', ')} is outside the project`,
       'Name a Compose file of the project, such as ./shop/compose.yaml.',
     )
     return null

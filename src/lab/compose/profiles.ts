@@ -50,7 +50,7 @@ export function dropInactiveServices(left: readonly Field[], read: readonly Read
         dependsPlaces.get(wanted) ?? { line: 1 },
         `services.${service.name}.depends_on`,
         `\`${wanted}\` has a profile that is not active`,
-        'Name its profile in the file .env beside the Compose file, as COMPOSE_PROFILES=..., or write required: false.',
+        'Activate it with COMPOSE_PROFILES=... in the .env file beside the Compose file, or write required: false.',
       )
     }
     service.dependsOn = service.dependsOn.filter((need) => !names.has(need.service))

@@ -46,7 +46,7 @@ function readOne(item: Field, kind: keyof SecretsAndConfigs, files: LabFiles, do
   }
   const name = file
     ? asText(file, './token.txt')
-    : reportField(item, 'it names no `file`', 'Write {file: ./token.txt}.')
+    : reportField(item, 'this entry needs a `file`', 'Write {file: ./token.txt}.')
   if (name === null) return null
   const path = resolvePath(item.from.base, name)
   if (path !== null && hasLabFile(files, path)) return readText(files, path, item.problems) ?? null

@@ -14,7 +14,7 @@ export function clusterFindings(files: Files, { cluster }: Lab, isWhole: boolean
   if (!cluster) {
     const file = unusedManifest(files)
     const wayOut = `To run the manifests instead, add --cluster, or an empty file ${CLUSTER_FILE}.`
-    return file === undefined ? [] : [{ kind: 'difference', file, message: 'It is not applied.', wayOut }]
+    return file === undefined ? [] : [{ kind: 'difference', file, message: 'This manifest is not applied.', wayOut }]
   }
   const { objects } = readManifests(files, cluster.manifests)
   const lonely = objects.filter(
@@ -25,8 +25,8 @@ export function clusterFindings(files: Files, { cluster }: Lab, isWhole: boolean
     kind: 'difference',
     file,
     line: lineOf('spec.selector'),
-    message: `The Service \`${object.metadata.name}\` selects no pod that runs, so it refuses every connection.`,
-    wayOut: "Unless its pods are left out, give its `selector` the labels of a pod's template.",
+    message: `The Service \`${object.metadata.name}\` selects no running pod, so it refuses every connection.`,
+    wayOut: "Unless the lab skips its pods, make its `selector` match a pod template's labels.",
   }))
   const taken = [...cluster.manifests, ...Object.values(cluster.kustomized ?? {}).flat()]
   // A note says how to choose another overlay.
@@ -39,7 +39,7 @@ export function clusterFindings(files: Files, { cluster }: Lab, isWhole: boolean
   if (later.length === 0) return findings
   const places = [...new Set(later.map((path) => (getParentFolder(path) === '' ? path : `${getParentFolder(path)}/`)))]
   const message = `The manifests in ${formatCodeList(places)} are not applied at the start.`
-  const wayOut = `Apply them with \`kubectl apply -f\`, or list all that the cluster starts with in a file ${CLUSTER_FILE}, one on each line.`
+  const wayOut = `Apply them with \`kubectl apply -f\`, or list all the start-up manifests in a file named ${CLUSTER_FILE}, one per line.`
   return [...findings, { kind: 'difference', message, wayOut }]
 }
 

@@ -8,7 +8,7 @@ const LACKING =
   /\b(Certificate(?:SigningRequest|RevocationList)?Builder|ChaCha20(?:Poly1305)?|TripleDES|AES(?:CCM|SIV|OCB3|GCMSIV)|(?:X25519|X448|Ed448|DSA)P(?:rivate|ublic)Key|pkcs(?:7|12)(?=\.[a-zA-Z]+_)|load_ssh_private_key|load_(?:pem|der)_x509_(?:csr|crl))\b/
 
 const HAS = 'It has RSA, ECDSA, ECDH, Ed25519, AES, Fernet, hashes and key derivation, and reads keys and certificates'
-const WAY_OUT = 'Use one of these, make keys and certificates beforehand, or run the project with Docker.'
+const WAY_OUT = 'Use one of these, generate keys and certificates in advance, or run the project with Docker.'
 
 /** [P15] Says that cryptography is a stand-in, and where the service's own code needs more than it has. */
 export function cryptographyFindings({ packs }: Resolution<Distribution>, lines: readonly SourceLine[]): Finding[] {
@@ -30,7 +30,7 @@ export function cryptographyFindings({ packs }: Resolution<Distribution>, lines:
         },
       ]
   }
-  const who = origin.by === '' ? 'cryptography' : `cryptography, which ${origin.by} asks for,`
-  const message = `${who} is a stand-in here. ${HAS}. Anything else, such as making a certificate, raises NotImplementedError.`
+  const who = origin.by === '' ? 'cryptography' : `cryptography, which ${origin.by} requires,`
+  const message = `${who} is a stand-in here. ${HAS}. Anything else, such as creating a certificate, raises NotImplementedError.`
   return [{ kind: 'difference', ...origin.place, message, wayOut: '' }]
 }

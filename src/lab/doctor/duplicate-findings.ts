@@ -20,6 +20,6 @@ export function mergeDuplicateFindings(findings: readonly Finding[], services: r
     )
     return others.length === 0
       ? first
-      : { ...first, message: `${first.message} The same goes for ${others.join(', ')}.` }
+      : { ...first, message: `${first.message} The same applies to ${others.join(', ')}.` }
   })
 }

@@ -35,7 +35,7 @@ const NEEDED_FOR: readonly [module: RegExp, name: RegExp, needs: string][] = [
   [/^(fastapi|starlette)\.templating$/, /^Jinja2Templates$/, 'jinja2'],
   [/^starlette\.middleware\.sessions$/, /^SessionMiddleware$/, 'itsdangerous'],
 ]
-const ONLY_HERE = 'A lab has it anyway, but with Docker the service cannot start.'
+const ONLY_HERE = 'A lab provides it anyway, but in Docker the service cannot start.'
 
 /** [P35] What a lab provides although the image that Docker builds would lack it. */
 export function imageFindings(examined: Examined, files: Files, around: DoctorContext): Finding[] {
@@ -51,8 +51,8 @@ export function imageFindings(examined: Examined, files: Files, around: DoctorCo
         kind: 'blocker',
         file,
         line,
-        message: `Docker cannot build this image, because ${around.exists(path) ? `.dockerignore excludes ${path}` : `there is no ${path}`}. A lab goes on without it.`,
-        wayOut: 'Provide it, or do not copy it.',
+        message: `Docker cannot build this image, because ${around.exists(path) ? `.dockerignore excludes ${path}` : `there is no ${path}`}. A lab continues without that file.`,
+        wayOut: 'Add the file, or do not copy it.',
       })),
     ...missingPackages(examined, files, around),
     ...missingCode(examined, files),
@@ -62,7 +62,7 @@ export function imageFindings(examined: Examined, files: Files, around: DoctorCo
             kind: 'difference',
             file,
             line: user.line,
-            message: 'USER has no effect: a service runs as root, and may write anywhere.',
+            message: 'USER has no effect: in a lab, a service runs as root and can write anywhere.',
             wayOut: '',
           } as const,
         ]
@@ -154,7 +154,7 @@ function listedIn(name: string, { context }: LabService, files: Files): string {
         .split(/[^\w.-]+/)
         .includes(name),
   )
-  return list === undefined ? '' : `. ${list} names it, but not among those`
+  return list === undefined ? '' : `. ${list} lists it, but the image does not install that entry`
 }
 
 /** With a `command` in the Compose file, a lab gives a service its whole folder. */

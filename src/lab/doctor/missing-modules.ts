@@ -18,8 +18,8 @@ export const explainMissingModules =
     const provides = (name: string): boolean => listPackageModules(name).includes(top)
     const lacking = resolution.lacking.find(({ requirement }) => provides(requirement.name))
     if (lacking?.isUnpublished)
-      return `The fault is in the project: correct ${lacking.place.file}:${lacking.place.line}.`
-    if (lacking?.isTemporary) return 'Its package could not be fetched, which says nothing about the project.'
+      return `This is an error in the project: fix ${lacking.place.file}:${lacking.place.line}.`
+    if (lacking?.isTemporary) return 'Its package could not be downloaded, so the project itself may be fine.'
     if (lacking || NOT_BUILT.test(top)) return OF_THE_LAB
     if (module.includes('.')) return undefined
     const skipped = [...TOOLS, ...UNNEEDED_PACKAGES].find(provides)
@@ -32,7 +32,7 @@ export const explainMissingModules =
       const [compiled, instead] = [...COMPILED_PACKAGE_ALTERNATIVES].find(([name]) => provides(name)) ?? []
       const source = changed.length > 0 ? formatCodeList(changed) : 'a requirement'
       const way = compiled ? `${compiled} cannot run here. ${instead}` : 'Add its package to the requirements'
-      return `It may come with ${source}, which the lab replaces or leaves out, so this is probably a limit of the lab. ${way}.`
+      return `The module may be installed by ${source}, which the lab replaces or leaves out, so this is probably a limit of the lab. ${way}.`
     }
     return undefined
   }

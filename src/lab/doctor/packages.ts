@@ -15,7 +15,7 @@ export interface ServicePackages {
   modules?: readonly string[]
 }
 
-export const OF_THE_LAB = 'This is a limit of the lab, so the project may well run with Docker.'
+export const OF_THE_LAB = 'This is a limit of the lab, so the project may still run with Docker.'
 
 /** [P35] A requirement that pip cannot meet on any machine. */
 const unpublishedPackage = ({ requirement: { name, specifier }, place }: RequirementOrigin, why: string): Finding => ({
@@ -33,10 +33,10 @@ function lackingPackage(
 ): Finding {
   const use = foreign.find(({ module }) => listPackageModules(name).includes(getTopLevelModule(module)))
   const later = listPackageModules(name).flatMap((module) => imported.get(module) ?? [])[0]
-  const lack = `${name}${by === '' ? '' : `, which ${by} asks for,`} ${reason}.`
+  const lack = `${name}${by === '' ? '' : `, which ${by} requires,`} ${reason}.`
   const wayOut = isTemporary
-    ? "Check this machine's pip and its connection, and try again."
-    : `${instead || 'Replace it with a package in pure Python'}.`
+    ? 'Check that pip works on this computer and is online, then try again.'
+    : `${instead || 'Replace it with a pure-Python package'}.`
   if (later && !use)
     return {
       kind: 'difference',

@@ -46,7 +46,7 @@ export const workerFindings = (service: LabService): Finding[] =>
       {
         kind: 'difference',
         message: `\`${service.name}\` runs one worker in a lab, not ${count}, so all requests share its memory and its start-up code runs once.`,
-        wayOut: `For ${count} processes, write \`deploy: {replicas: ${count}}\`${service.published.length > 0 ? ', and remove `ports`, because replicas cannot publish one' : ''}.`,
+        wayOut: `For ${count} processes, write \`deploy: {replicas: ${count}}\`${service.published.length > 0 ? ', and remove `ports`, because replicas cannot share a host port' : ''}.`,
       },
     ]
   })

@@ -27,14 +27,14 @@ export function describeSubstitutes(
   const simulated = servers.filter((service) => !databases.includes(service))
   const asked = new Set(packages.flatMap((one) => one?.declared.asked.map(({ name }) => name) ?? []))
   const kinds: [string, string[]][] = [
-    ['PostgreSQL 19, whatever the tag', databases.map(({ name }) => name)],
-    ['Simulated, whatever the tag', simulated.map(({ name }) => name)],
+    ['PostgreSQL 19, regardless of the image tag', databases.map(({ name }) => name)],
+    ['Simulated, regardless of the image tag', simulated.map(({ name }) => name)],
     [
       'Without compiled code, so errors may be worded differently',
       [...IN_PURE_PYTHON].filter((name) => asked.has(name)).sort(),
     ],
     [
-      'Prints at once, whereas Docker delays that without PYTHONUNBUFFERED',
+      'Unbuffered output, whereas Docker buffers it without PYTHONUNBUFFERED',
       services.filter((service) => hasProgram(service) && isBuffered(service, files)).map(({ name }) => name),
     ],
   ]

@@ -25,8 +25,8 @@ export function unreachableProjectFindings({ services, omitted = [] }: Lab, file
     return [
       {
         kind: 'blocker',
-        message: `${closed}, and no service in Python publishes a port.`,
-        wayOut: `Give \`${server.name}\` a port of its own with \`ports\`, or call it by its name.`,
+        message: `${closed}, and no Python service publishes a port.`,
+        wayOut: `Give \`${server.name}\` a published port with \`ports\`, or call it by name.`,
       },
     ]
   return [

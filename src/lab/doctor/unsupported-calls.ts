@@ -6,7 +6,7 @@ const REFUSED: readonly [pattern: RegExp, reason: string, wayOut: string][] = [
   [
     /\b(subprocess\.(run|call|check_call|check_output|Popen)|os\.(system|popen|fork)|create_subprocess_(exec|shell))(?=\()/,
     'a service cannot start other processes',
-    'Call the code as a function, or give the program a service of its own.',
+    'Call the code as a function, or run the program as a separate service.',
   ],
   [
     /\b(multiprocessing\.(Process|Pool|Manager)|ProcessPoolExecutor)(?=\()/,
@@ -15,7 +15,7 @@ const REFUSED: readonly [pattern: RegExp, reason: string, wayOut: string][] = [
   ],
   [
     /\b(SOCK_DGRAM|SOCK_RAW|AF_UNIX|create_datagram_endpoint|start_unix_server|open_unix_connection)\b/,
-    "a lab's network has only TCP",
+    "a lab's network supports only TCP",
     'Use TCP.',
   ],
 ]

@@ -41,7 +41,7 @@ export function withoutExport(files: Files): Unexported {
   const removed = Object.keys(files).filter((path) => !Object.hasOwn(kept, path))
   const notes = added
     .filter((path) => gone.has(path) && isEdited(path))
-    .map((path) => `Your changes to \`${path}\` were not imported, because each download creates that file again.`)
+    .map((path) => `Your changes to \`${path}\` were not imported, because each download regenerates that file.`)
   if (getFileText(files, 'faultline/faults.json')?.includes('{'))
     notes.push('The saved faults in `faultline/faults.json` were not imported. You can still inject faults on the map.')
   if (removed.some((path) => path.endsWith('.md') && /outside world/.test(getFileText(files, path) ?? '')))

@@ -39,7 +39,7 @@ export function lockProject(pyproject: string, known: string): Locked {
   for (const name of needed) for (const other of packages.get(name)!.needs) needed.add(other)
 
   const name = normalisePackageName(String(project['name']))
-  if (needed.has(name)) return { obstacle: 'the project has the name of a package that it needs' }
+  if (needed.has(name)) return { obstacle: 'the project has the same name as one of its dependencies' }
   const byGroup = Object.keys(groups).map((group, i): Group => [normalisePackageName(group), grouped[i]!])
   const texts = new Map([...needed].map((one) => [one, packages.get(one)!.text]))
   texts.set(name, renderProject(name, table, own, byGroup))

@@ -66,7 +66,7 @@ export function readCloudFunction(
     if (!KEYS.includes(name))
       reportField(
         createField(field.key, name, one, field.problems),
-        `\`${name}\` is not a setting of a function`,
+        `\`${name}\` is not a function setting`,
         `${findClosestName(name, KEYS) ? `Did you mean \`${findClosestName(name, KEYS)}\`? ` : ''}There are ${formatCodeList(KEYS)}.`,
       )
   const argv = programs?.at(-1)?.argv ?? command

@@ -16,7 +16,7 @@ export function checkGoogleLimits({ plan, timeoutMs, perEnvironment = 1 }: Funct
   if (plan === 'gen1' && perEnvironment > 1)
     reportField(
       get('concurrency')!,
-      'an instance of the first generation handles one request at a time',
+      'a first-generation instance handles one request at a time',
       'Remove `concurrency`, or write plan: gen2',
     )
 }
@@ -30,7 +30,7 @@ export function readVcpus(settings: FunctionSettings, get: Get, isCloudRun: bool
   const field = get('cpu')
   if (cloud !== 'google' || plan === 'gen1') {
     if (field)
-      reportField(field, 'on this plan, the processor follows from the memory', 'Remove `cpu`, and set `mem_limit`.')
+      reportField(field, 'on this plan, the memory size determines the CPU', 'Remove `cpu`, and set `mem_limit`.')
     return undefined
   }
   if (field) {

@@ -86,7 +86,7 @@ function numberIn(
   reportField(
     place,
     `${name} is "${text}"`,
-    `Write a whole number of ${unit} from ${least} to ${most}, as AWS takes them.`,
+    `Write a whole number of ${unit} from ${least} to ${most}, as AWS requires.`,
   )
   return undefined
 }

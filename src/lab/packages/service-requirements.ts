@@ -1,4 +1,5 @@
-import { getCopyRules, HOME, workspacePath } from '../../contract/container.ts'
+import { getCopyRules, HOME } from '../../contract/container.ts'
+import { workspacePath } from '../../contract/copy-sources.ts'
 import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Install, LabService } from '../../contract/lab.ts'

@@ -33,9 +33,9 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
   const { asked, unread } = declaredNow(service, files)
   const listed = asked.find(({ name }) => name === requirement.name)
   if (listed)
-    throw new Error(`${listed.place.file}:${listed.place.line} already asks for ${listed.name}. Edit that line.`)
+    throw new Error(`${listed.place.file}:${listed.place.line} already requires ${listed.name}. Edit that line.`)
   const broken = unread.find(({ isSyntaxError }) => isSyntaxError)
-  if (broken) throw new Error(`${broken.place.file}:${broken.place.line}: ${broken.message}. Correct that first.`)
+  if (broken) throw new Error(`${broken.place.file}:${broken.place.line}: ${broken.message}. Fix that first.`)
 
   const { name, extras, specifier, marker } = requirement
   // The text goes between double quotes in TOML and in a Dockerfile.
@@ -62,7 +62,7 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
   const place = asked[0]?.place ?? service.installs?.[0]
   const where = place ? `${place.file}:${place.line}` : usual[0]
   throw new Error(
-    `${service.name} gets its packages from ${where}, which this field cannot edit. Add ${text} there${asked.some(({ hashes }) => hashes) ? ', with its hash' : ''}.`,
+    `${service.name} gets its packages from ${where}, which cannot be edited from here. Add ${text} there${asked.some(({ hashes }) => hashes) ? ', with its hash' : ''}.`,
   )
 }
 

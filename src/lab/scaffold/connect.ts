@@ -116,7 +116,7 @@ def ${client.action}(item: dict) -> None:
 
 /** Says which lines a service that is not built on FastAPI needs, besides the import of a module. */
 export function noteLines(draft: Draft, program: Program, module: string, ...lines: string[]): void {
-  const reason = `\`${program.service.name}\` is not a FastAPI service, so Add leaves its code alone.`
+  const reason = `\`${program.service.name}\` is not a FastAPI service, so its code was not changed.`
   const code = [formatImportLine(program, module), ...lines].join('\n\n')
   draft.note(`${reason} Add these lines to ${program.entry ?? 'it'}:`, code)
 }

@@ -40,7 +40,7 @@ export class Draft {
     this.files = { ...files }
     const found = findComposeFile(files)
     this.composePath = found ?? COMPOSE_FILES[0]!
-    if (hasLab(files)) this.services = this.#read('Correct this first:')
+    if (hasLab(files)) this.services = this.#read('Fix this first:')
     if (found === null) this.files[this.composePath] = buildDefaultCompose(files, '')?.compose ?? 'services:\n'
   }
 
@@ -122,7 +122,7 @@ export class Draft {
   editService(name: string, change: (text: string) => string): void {
     const path = this.#composeFiles().find((file) => keysAt(this.text(file), ['services']).includes(name))
     if (path === undefined) {
-      const problem = `\`${name}\` is defined in an included file, which Add does not edit.`
+      const problem = `\`${name}\` is defined in an included file, which cannot be edited automatically.`
       throw new Refused({ problem: `${problem} Move it to ${this.composePath}, or connect another service.` })
     }
     this.edit(path, change)

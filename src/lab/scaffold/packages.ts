@@ -34,7 +34,7 @@ export function requirePackages(draft: Draft, { service, folder }: Program, want
   const fastapi = asked.find(({ name }) => name === 'fastapi')
   if (fastapi?.specifier && !satisfies(FASTAPI_VERSION, fastapi.specifier) && !fastapi.specifier.includes('0.168'))
     draft.note(
-      `${fastapi.place.file} asks for \`fastapi${fastapi.specifier}\`. The new code is written for the lab's ` +
+      `${fastapi.place.file} requires \`fastapi${fastapi.specifier}\`. The new code is written for the lab's ` +
         `version: change that line to \`${PACKAGES.fastapi}\` before you run the project in Docker.`,
     )
   const missing = wanted.filter((one) => !asked.some(({ name }) => name === readRequirement(one)!.name))
@@ -45,7 +45,7 @@ export function requirePackages(draft: Draft, { service, folder }: Program, want
   const changed = missing.reduce((sofar, one) => (sofar === null ? null : addToList(file!, line, sofar, one)), text)
   if (file === undefined || changed === null) {
     const where = file === undefined ? `the image of \`${service.name}\`` : file
-    return draft.note(`The lab has these packages already. For Docker, add them to ${where}:`, missing.join('\n'))
+    return draft.note(`The lab already has these packages. For Docker, add them to ${where}:`, missing.join('\n'))
   }
   draft.files[file] = changed
   const lock = LOCKS.map((name) => resolvePath(getParentFolder(file), name)!).find((path) => draft.has(path))

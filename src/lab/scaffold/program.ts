@@ -1,4 +1,5 @@
-import { getCopyRules, HOME, workspacePath } from '../../contract/container.ts'
+import { getCopyRules, HOME } from '../../contract/container.ts'
+import { workspacePath } from '../../contract/copy-sources.ts'
 import { getFileText } from '../../contract/files.ts'
 import { getServerSystem, type LabService } from '../../contract/lab.ts'
 import { getParentFolder, joinContainerPath, resolvePath } from '../paths.ts'
@@ -164,7 +165,7 @@ export function setUpInEntry(
   const changed = entry === null ? null : addBelowApp(draft.text(entry), served, lineFor)
   if (entry === null || changed === null) {
     draft.note(
-      `Add could not find where \`${service.name}\` creates its application. Add these lines there:`,
+      `The code that creates the app of \`${service.name}\` was not found. Add these lines there:`,
       `${formatImportLine(program, module)}\n\n${lineFor(served)}`,
     )
     return false

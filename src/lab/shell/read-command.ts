@@ -1,4 +1,5 @@
-import { containerPath, workspacePath } from '../../contract/container.ts'
+import { containerPath } from '../../contract/container.ts'
+import { workspacePath } from '../../contract/copy-sources.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CopyRule, ScriptProgram, ShellImage } from '../../contract/lab.ts'
 import { needsShell } from '../../shell/execute.ts'

@@ -33,4 +33,4 @@ export function entryName(raw: string): string {
     .replace(/^(\.\/)+/, '')
 }
 
-export const tooLarge = (maxBytes: number): Error => new Error(`it holds more than ${maxBytes / 1024 / 1024} MB`)
+export const tooLarge = (maxBytes: number): Error => new Error(`it contains more than ${maxBytes / 1024 / 1024} MB`)

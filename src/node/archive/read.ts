@@ -31,7 +31,7 @@ export async function filesInArchive(bytes: Uint8Array, fileName: string): Promi
     wants(name, entrySize) {
       if (isIgnored(name)) return false
       const isValid = isFolderPath(withPortableFolders(name))
-      if (!isValid) intake.leave(name, 'its name leads out of the folder, or is not valid on every system')
+      if (!isValid) intake.leave(name, 'its path points outside the folder, or is not valid on every system')
       if (!isValid || !intake.takes(name, entrySize)) return false
       // A small zip may unpack to any number of zeros.
       if ((size += entrySize) > MAX_UNPACKED_BYTES) throw tooLarge(MAX_UNPACKED_BYTES)
@@ -51,7 +51,7 @@ export async function filesInArchive(bytes: Uint8Array, fileName: string): Promi
 /** Reads a project from an archive on disk, without the folder that holds all of its files. */
 export async function readArchive(file: string): Promise<FolderReading> {
   const { files, left } = await filesInArchive(await readFile(file), path.basename(file)).catch((error: unknown) => {
-    throw new UsageError(`${file} ${getErrorMessage(error)}. Download the project again, or give its folder.`)
+    throw new UsageError(`${file} ${getErrorMessage(error)}. Download the project again, or pass its folder.`)
   })
   const names = Object.keys(files)
   const [top = ''] = names.map((name) => name.slice(0, name.indexOf('/') + 1))

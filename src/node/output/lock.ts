@@ -19,7 +19,7 @@ export function lockOutput(out: string, kind?: 'exclusive' | 'shared'): FileLock
   const lock = openLock(`${sha256(realPath(path.resolve(out))).slice(0, 24)}.lock`)
   if (lock.take(kind)) return lock
   lock[Symbol.dispose]()
-  throw new UsageError(`another Faultline command is writing to ${out}. Wait until it has ended, or stop it.`)
+  throw new UsageError(`another Faultline command is writing to ${out}. Wait for it to finish, or stop it.`)
 }
 
 function openLock(name: string): FileLock {

@@ -18,7 +18,7 @@ export function assertReplaceableFile(option: keyof typeof KINDS, file: string |
   const [what, pattern] = KINDS[option]
   const start = readStart(file)
   if (start === '' || pattern.test(start)) return
-  throw new UsageError(`${option} ${file}: the file exists and is not ${what}. Name another file, or delete this one.`)
+  throw new UsageError(`${option} ${file}: the file exists and is not ${what}. Delete it, or choose another name.`)
 }
 
 function readStart(file: string): string {

@@ -8,7 +8,7 @@ import { lockOutput } from './lock.ts'
 export function writeNewFolder(out: string, files: Files): void {
   using _lock = lockOutput(out)
   if (fs.existsSync(out) && (!fs.statSync(out).isDirectory() || fs.readdirSync(out).length > 0))
-    throw new UsageError(`--out ${out} is not empty. Name a new folder, so that nothing in this one is lost.`)
+    throw new UsageError(`--out ${out} is not empty. Choose a new folder, so that nothing is overwritten.`)
   for (const [name, content] of Object.entries(files)) {
     const file = path.join(out, name)
     fs.mkdirSync(path.dirname(file), { recursive: true })

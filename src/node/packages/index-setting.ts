@@ -28,13 +28,13 @@ function chosenIndex(env: NodeJS.ProcessEnv): IndexSetting | undefined {
   const chosen = env[VARIABLE]?.trim() ?? ''
   if (chosen === '') return undefined
   if (chosen.toLowerCase() === 'off')
-    return { url: null, note: 'Projects cannot install packages: that is switched off.' }
+    return { url: null, note: 'Projects cannot install packages: the package index is turned off.' }
   const url = indexAddress(chosen)
   if (url === null) throw new UsageError(`${VARIABLE} must be the http or https address of a package index, or "off".`)
   const { username, password, search } = new URL(chosen)
   const login =
     username + password + search === '' ? '' : ' Its credentials were left out, so it must work without them.'
-  return { url, note: `Projects install packages from ${url}, which every visitor can see.${login}` }
+  return { url, note: `Projects install packages from ${url}. Every visitor can see this address.${login}` }
 }
 
 /** pip's help shows the value in effect, whether it is from the environment, a configuration file or pip itself. */

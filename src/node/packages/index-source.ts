@@ -88,7 +88,7 @@ export class IndexSource implements Source<StoredPackage> {
     if (wheels[0]) return this.#store.add(wheels[0])
     return (
       (isUnreachable(output) ? null : await this.#fetchSource(`${pin.name}==${pin.version}`, pin.sha256)) ?? {
-        reason: `could not be fetched: ${lastError(output)} (faultline.lock asks for this very file)`,
+        reason: `could not be fetched: ${lastError(output)} (faultline.lock pins this exact file)`,
         isTemporary: true,
       }
     )
@@ -232,6 +232,6 @@ export class IndexSource implements Source<StoredPackage> {
 function whyMissing(output: string, specifier: string): string {
   const versions = VERSIONS.exec(output)?.groups!['versions'] ?? 'none'
   if (versions !== 'none')
-    return `cannot run here: there is no version ${specifier} that can, the newest is ${versions.split(', ').at(-1)}`
-  return 'cannot run here: the package index has no build of it for every machine: it is compiled'
+    return `cannot run here: there is no compatible version ${specifier}; the newest is ${versions.split(', ').at(-1)}`
+  return 'cannot run here: it is compiled, and the package index has no pure-Python build of it'
 }

@@ -54,7 +54,7 @@ export class ProjectLock extends Lock {
       await rename(draft, this.#file)
       return null
     } catch (error) {
-      return `${this.#file} cannot be written, so another machine may get other versions: ${getErrorMessage(error)}`
+      return `${this.#file} cannot be written, so another machine may get different versions: ${getErrorMessage(error)}`
     }
   }
 }

@@ -107,7 +107,7 @@ const NO_SOURCE: Source<StoredPackage> = {
         name,
         {
           reason:
-            'is not here: faultline-host has its packages in it and fetches no others. `npx faultline host`, of Faultline itself, does',
+            'is not available: faultline-host only has its bundled packages. To download others, use `npx faultline host`',
           isTemporary: true,
         },
       ]),

@@ -57,7 +57,7 @@ const isHere = (one: NpmPackage): boolean =>
 function verified({ name, integrity }: NpmPackage, bytes: Buffer): Buffer {
   const found = integrityOf(bytes)
   if (found !== integrity)
-    throw new Error(`${name} is not the package that this project was written with: ${found} instead of ${integrity}.`)
+    throw new Error(`${name} does not match its expected checksum: ${found} instead of ${integrity}.`)
   return bytes
 }
 

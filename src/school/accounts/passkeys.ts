@@ -45,7 +45,7 @@ async function redeem(
     ? await db.deleteFrom('challenges').where('challenge', '=', String(challenge)).returningAll().executeTakeFirst()
     : undefined
   if (found === undefined || found.expires_at.getTime() <= now())
-    throw new HttpError(400, 'That took too long. Try again.')
+    throw new HttpError(400, 'The passkey request has expired. Try again.')
   return found
 }
 
@@ -102,7 +102,7 @@ export async function authenticatePasskey(context: Context, response: Authentica
   const { challenge } = await redeem(context, response)
   const passkey = await passkeyNamed(context, response.id)
   if (passkey === undefined)
-    throw new HttpError(400, 'This school does not know that passkey. Choose another, or sign in another way.')
+    throw new HttpError(400, 'That passkey is not registered with this school. Choose another, or sign in another way.')
   const credential = { id: passkey.id, publicKey: new Uint8Array(passkey.public_key), counter: passkey.counter }
   const { verified, authenticationInfo } = await refusing(() =>
     verifyAuthenticationResponse({ response, credential, ...expected(context.origin, challenge) }),

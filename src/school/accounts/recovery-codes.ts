@@ -30,6 +30,6 @@ export async function newRecoveryCodes(db: Db, user_id: string, count = COUNT): 
 export async function redeemRecoveryCode(db: Db, typed: string): Promise<string> {
   const used = db.deleteFrom('recovery_codes').where('hash', '=', hashOfCode(typed))
   const found = await used.returning('user_id').executeTakeFirst()
-  if (found === undefined) throw new HttpError(400, 'This is not a recovery code, or it was used already. Try another.')
+  if (found === undefined) throw new HttpError(400, 'This recovery code is wrong or already used. Try another.')
   return found.user_id
 }

@@ -103,7 +103,7 @@ export const ACCOUNT_ROUTES = [
     body: z.object({ credential: created }),
     async handle(call) {
       const passkey = await verifyPasskeyRegistration(call, call.body.credential)
-      if (passkey.user_id !== call.caller.id) throw new HttpError(400, 'This passkey was made for another account.')
+      if (passkey.user_id !== call.caller.id) throw new HttpError(400, 'This passkey was created for another account.')
       await call.school.db.insertInto('passkeys').values(passkey).execute()
     },
   }),

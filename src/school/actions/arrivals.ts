@@ -47,7 +47,7 @@ export async function refuseIfActiveSince(db: Db, action: string, classIds: read
     if ((await countRecords(db, in_class, user_id)) > records!)
       throw new HttpError(
         409,
-        `${name} has worked in the class since, or has been graded there, and undoing this would hide that. ` +
+        `${name} now has work or grades in the class, which undoing this action would hide. ` +
           `${classIds.length > 1 ? 'Move them back' : 'Remove them'} under People instead.`,
       )
     await refuseWhileSitting(db, user_id, classIds)

@@ -24,7 +24,7 @@ export async function refuseIfAttemptsUsed(db: Db, classId: string, since: Date,
       if (isActive && before.attempts + before.waiting + Number(isSitting) > after.attemptsAllowed)
         throw new HttpError(
           409,
-          `${row.learner.name} has since used an attempt in “${before.title}” that would no longer count. Change the rule or the decision by hand instead.`,
+          `${row.learner.name} has since used an attempt in “${before.title}” that would no longer count. Change the rule or the decision directly instead.`,
         )
     }
 }

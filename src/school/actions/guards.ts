@@ -25,7 +25,7 @@ async function keepOwnersRights(undone: Undone): Promise<void> {
   const { call, db, last } = undone
   if (call.caller.isOwner || last.author_id === call.caller.id) return
   if (rowsOf(undone, 'members').some(({ before }) => before?.['role'] === 'instructor'))
-    throw new HttpError(403, 'Only the school’s owner can take an instructor’s role away.')
+    throw new HttpError(403, 'Only the school’s owner can remove an instructor’s role.')
   for (const { user_id } of rowsOf(undone, 'users')) await refuseRenamingStaff(db, call.caller, user_id!)
 }
 
@@ -52,7 +52,7 @@ async function keepLessons(undone: Undone): Promise<void> {
     if (rows.length > 0)
       throw new HttpError(
         409,
-        'Somebody has worked on this lesson since, or has a grade in it, and undoing this would hide that. Withdraw the lesson under Lessons instead.',
+        'This lesson now has work or grades, which undoing this action would hide. Withdraw the lesson under Lessons instead.',
       )
   }
 }

@@ -61,7 +61,7 @@ async function begin({ school, inClass, caller }: OfStaff, db: Db, what: string,
     .onConflict((taken) => taken.doNothing())
     .returning('id')
     .executeTakeFirst()
-  if (added === undefined) throw new HttpError(409, 'Somebody has just undone this. Reload the page.')
+  if (added === undefined) throw new HttpError(409, 'Somebody has just undone this action. Reload the page.')
   await startRecording(db, id)
   return id
 }

@@ -31,12 +31,12 @@ async function findUndoable(call: UndoCall): Promise<ActionRow> {
   if (chain === undefined) throw notFound('action')
   const { isUndone, last } = chain
   if (!hasRightToUndo(call, last)) throw new HttpError(403, 'An assistant can undo only their own actions.')
-  if (isUndone) throw new HttpError(409, 'This has been undone already. Reload the page.')
+  if (isUndone) throw new HttpError(409, 'This action has already been undone. Reload the page.')
   if (isFromBeforeUpgrade(last))
-    throw new HttpError(409, 'This was done before the school was upgraded, so it can only be changed back by hand.')
+    throw new HttpError(409, 'This action predates an upgrade of the school, so it can only be reversed manually.')
   const changes = school.db.selectFrom('action_rows').select('id').where('action_id', '=', last.id)
   if (!(await changes.limit(1).executeTakeFirst()))
-    throw new HttpError(409, 'This concerned an account that has been deleted since, so there is nothing left to undo.')
+    throw new HttpError(409, 'The account in this action has been deleted, so there is nothing left to undo.')
   for (const id of classesOf(last).filter((one) => one !== inClass.id)) {
     const other = await authoriseCaller(school.db, 'instructor', caller, { class: id }).catch((error: unknown) => {
       throw error instanceof HttpError
@@ -51,7 +51,7 @@ async function findUndoable(call: UndoCall): Promise<ActionRow> {
 }
 
 const CHANGED =
-  'This cannot be undone, because what it changed has changed again since: a learner may have joined, or begun a sitting. Change it back by hand instead.'
+  'This action cannot be undone, because the same data has changed since: a learner may have joined, or begun a sitting. Reverse it manually instead.'
 
 /** [SC147] Names the latest action that has changed the same thing since, and whose change still stands. */
 async function describeObstacle(db: Db, last: ActionRow, { id }: RowChange): Promise<string> {
@@ -68,7 +68,7 @@ async function describeObstacle(db: Db, last: ActionRow, { id }: RowChange): Pro
     order by later.number desc limit 1`.execute(db)
   if (rows[0] === undefined) return CHANGED
   const name = `${rows[0].step % 2 === 1 ? 'the undoing of ' : ''}${await describeChain(db, rows[0])}`
-  return `This cannot be undone, because ${name} has changed the same thing since. Undo that first.`
+  return `This action cannot be undone, because ${name} later changed the same data. Undo that first.`
 }
 
 /** The entry is about the same learner and lesson as those of the original action, if they all agree. */

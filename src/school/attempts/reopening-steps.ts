@@ -6,10 +6,10 @@ import type { Call } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { lockAttempt, withAttempt, type AttemptKind, type TimedAttempt } from './timed-attempt.ts'
 
-const MINUTES = 'Give a whole number of minutes, from 1 to 600.'
+const MINUTES = 'Enter a whole number of minutes, from 1 to 600.'
 const reopeningSchema = z.object({
   minutes: z.int(MINUTES).check(z.minimum(1, MINUTES), z.maximum(600, MINUTES)),
-  reason: textField('reason', 500).check(z.regex(/\S/, 'Say why you reopen the sitting.')),
+  reason: textField('reason', 500).check(z.regex(/\S/, 'Give a reason for reopening the sitting.')),
 })
 type Reopening = Call<'instructor', z.infer<typeof reopeningSchema>>
 

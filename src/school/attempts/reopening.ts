@@ -18,5 +18,5 @@ const refusal = (why: string): HttpError => new HttpError(409, why)
 export function refuseUnlessReopenable(sitting: TimedAttempt, isNewest: boolean): void {
   if (sitting.ended_at === null) throw refusal('This sitting is still running. Give the candidate extra time instead.')
   if (sitting.submission_id === null) throw refusal('This sitting is waiting to be submitted. Try again in a minute.')
-  if (!isNewest) throw refusal('The candidate has begun a later sitting. Only that can be reopened.')
+  if (!isNewest) throw refusal('The candidate has begun a later sitting. Only the latest can be reopened.')
 }

@@ -63,4 +63,4 @@ export async function settleAttempts<T extends TimedAttempt>(kind: AttemptKind<T
 }
 
 export const describeMoves = (moves: number): string | false =>
-  moves > 0 && `It moved to another device ${howOften(moves)}.`
+  moves > 0 && `The sitting moved to another device ${howOften(moves)}.`

@@ -14,7 +14,7 @@ async function backUp(db: Db, folder: string, kind: string, time: string): Promi
   if (fs.existsSync(file)) return undefined
   await writeBackup(db, file).catch((error: unknown) => {
     throw new UsageError(
-      `cannot write a backup to ${folder} (${getErrorMessage(error)}). Free some space there, or name another folder with --backups.`,
+      `cannot write a backup to ${folder} (${getErrorMessage(error)}). Free some space there, or choose another folder with --backups.`,
     )
   })
   const isOfKind = new RegExp(`^${kind}-${time.replaceAll(/\d/g, '\\d')}\\.backup$`)

@@ -49,7 +49,7 @@ async function* linesOf(file: string): AsyncGenerator {
       const [first, ...others] = text.split('\n')
       const lines = [begun + first, ...others]
       begun = lines.pop()!
-      if (begun.length > MAX_LINE_LENGTH) throw new Error(`a line has more than ${MAX_LINE_LENGTH / 1e6} MB`)
+      if (begun.length > MAX_LINE_LENGTH) throw new Error(`a line is longer than ${MAX_LINE_LENGTH / 1e6} MB`)
       for (const line of lines) yield JSON.parse(line)
     }
     if (begun !== '') throw new Error('its last line is incomplete')
@@ -63,7 +63,7 @@ async function* linesOf(file: string): AsyncGenerator {
 async function createTables(db: Db, header: Header | null, file: string): Promise<Table[]> {
   if (typeof header?.faultlineBackup !== 'number') throw notABackup(file, 'it has no header')
   if (header.faultlineBackup !== 1 || !isKnownMigration(header.migration))
-    throw new UsageError(`a newer Faultline has written ${file}. Restore it with that version.`)
+    throw new UsageError(`${file} was written by a newer Faultline. Restore it with that version.`)
   await migrate(db, header.migration)
   const tables = await listSchoolTables(db)
   // A migration may have added rows, which the backup has too.

@@ -17,7 +17,7 @@ export async function locateTrialDatabase(
   try {
     if (await isUpToDate(original.db)) return place
     if (!(await isOfEarlierVersion(original.db)))
-      throw new UsageError('this database holds no school that this version of Faultline can compare the course with.')
+      throw new UsageError('this database has no school that this version of Faultline can compare the course with.')
     await writeBackup(original.db, file)
   } finally {
     await original.close()

@@ -43,7 +43,7 @@ export async function issueBadge(call: Call<'member'>, wanted: string): Promise<
     if (held.filter((one) => one.achievement === wanted && one.revoked === null).length >= MAX_WITHDRAWN_BADGES)
       throw new HttpError(
         409,
-        `You have withdrawn this certificate ${MAX_WITHDRAWN_BADGES} times, so it is not issued again.`,
+        `You have withdrawn this certificate ${MAX_WITHDRAWN_BADGES} times, so it cannot be issued again.`,
       )
     const [id, date] = [randomUUID(), new Date(school.now())]
     const index = await reserveIndex(db, id)

@@ -75,6 +75,6 @@ export async function findUnearnedBadges(
 /** [SC171] For the class's first page. */
 export async function unearnedBadges(school: School, classId: string, grades: ClassGrades): Promise<Attention[]> {
   const { size } = await findUnearnedBadges(school, classId, grades)
-  const text = `The grades no longer support ${plural(size, 'signed certificate')}, which anybody can still verify.`
+  const text = `After changes to grades, ${plural(size, 'signed certificate')} would no longer be earned, but can still be verified.`
   return size === 0 ? [] : [{ kind: 'unearned-badges', text }]
 }

@@ -21,7 +21,7 @@ interface Entrance {
   entryId: string | null
 }
 
-const ASK = 'If that is you, ask your instructor for a recovery code, which brings back your grades.'
+const ASK = 'If that is you, ask your instructor for a recovery code, which restores your grades.'
 
 const listGivenIds = ({ vouched }: Joiner) =>
   IDS.flatMap((kind) => (vouched && idKey(vouched[kind]) !== '' ? [{ kind, value: vouched[kind] }] : []))
@@ -33,8 +33,8 @@ function explainRosterOnly(joiner: Joiner): string {
   const given = listGivenIds(joiner).map(({ value }) => value)
   const why =
     given.length > 0
-      ? `, and it does not have ${given.join(' or ')}`
-      : ', and your sign-in gave neither a student number nor a verified email address (the school’s owner can name the college’s domains)'
+      ? `, which does not list ${given.join(' or ')}`
+      : ', and your sign-in gave neither a student number nor a verified email address (the school’s owner can add the college’s email domains)'
   return `This class is only for those on its roster${joiner.vouched ? why : ''}. Ask your instructor for your personal link.`
 }
 
@@ -66,12 +66,12 @@ export async function resolveRosterEntry(
   const entries = await selectImportedEntries(db, classId).select('user_id').execute()
   const own = entries.find(({ user_id }) => user_id === joiner.id)
   if (own && entryId !== null && own.id !== entryId)
-    throw new HttpError(409, 'This link is somebody else’s, and your account already has a place in the class.')
+    throw new HttpError(409, 'This link is for somebody else, and you are already on the class’s roster.')
   if (own) return null
   const offered = entryId === null ? findVouchedEntry(entries, joiner) : entries.find(({ id }) => id === entryId)
   if (offered?.user_id === null) return offered.id
   if (role === 'learner' && entryId === null) return null
-  if (offered) throw new HttpError(409, `Somebody has already joined in this place on the roster. ${ASK}`)
+  if (offered) throw new HttpError(409, `Somebody has already joined as this person on the roster. ${ASK}`)
   if (entries.length > 0 && (await loadClassSettings(db, classId)).isRosterOnly)
     throw new HttpError(422, explainRosterOnly(joiner))
   await refuseDeletedNamesake(db, classId, joiner)

@@ -33,11 +33,11 @@ export async function refuseArchivingMidSitting(db: Db, classId: string, now: nu
     throw new HttpError(409, 'Somebody is sitting an exam in this class. Archive it once the sitting has ended.')
   const defending = selectRunningDefences(db).where('class_id', '=', classId)
   if (await defending.where('ends_at', '>', new Date(now)).executeTakeFirst())
-    throw new HttpError(409, 'Somebody is sitting a defence in this class. Archive it once that has ended.')
+    throw new HttpError(409, 'Somebody is sitting a defence in this class. Archive it once the defence has ended.')
   if (await hasPendingReopening(db, classId, now))
     throw new HttpError(
       409,
-      'A sitting has been reopened, and its candidate has yet to continue it. Archive the class once they have, or once the reopening has lapsed.',
+      'A sitting has been reopened, and its candidate has yet to continue it. Archive the class once they have, or once the reopening has expired.',
     )
 }
 

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { sql } from 'kysely'
 import { NO_ACCOMMODATION } from '../../contract/school-teach.ts'
 import type { Db } from '../database/tables.ts'
-import { byName, type Learner } from './learners.ts'
+import { byName, toRosterEntry, type Learner } from './learners.ts'
 
 /** [SC123] Those who have left a class that still has work of theirs, or a decision about them. */
 export const selectFormerLearners = (db: Db, classId: string) => {
@@ -39,7 +39,7 @@ export async function listFormerLearners(db: Db, classId: string): Promise<Forme
     .select(['entry.id as entry_id', 'entry.name as entry_name', 'student_number', 'email', 'is_from_platform'])
     .execute()
   return rows
-    .map(({ id, name, movedTo, entry_id, ...row }): Former => ({
+    .map(({ id, name, movedTo, ...row }): Former => ({
       id,
       name,
       movedTo,
@@ -50,16 +50,7 @@ export async function listFormerLearners(db: Db, classId: string): Promise<Forme
       joined: 0,
       left: row.left_at?.getTime() ?? null,
       deleted: row.deleted_at?.getTime() ?? null,
-      entry:
-        entry_id === null
-          ? null
-          : {
-              id: entry_id,
-              name: row.entry_name!,
-              studentNumber: row.student_number!,
-              email: row.email!,
-              ...(row.is_from_platform && { isFromPlatform: true as const }),
-            },
+      entry: toRosterEntry(row),
       // A regrade still reaches their work, and only members have revisions, so nothing cached may be reused.
       gradesRevision: randomUUID(),
       runsRevision: randomUUID(),

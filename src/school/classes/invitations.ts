@@ -51,7 +51,7 @@ export async function ownerLink(school: School, origin: string, isForced = false
 }
 
 const gone = (): HttpError =>
-  new HttpError(410, 'This invitation has expired, was withdrawn or was used already. Ask for a new link.')
+  new HttpError(410, 'This invitation has expired, been withdrawn or already been used. Ask for a new link.')
 
 export async function loadInvitation(
   db: Db,

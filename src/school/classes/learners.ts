@@ -15,6 +15,16 @@ export const byName = (a: Person, b: Person): number => compare(a.name, b.name) 
 
 export const toPerson = ({ id, name }: Person): Person => ({ id, name })
 
+type EntryRow = Record<'entry_id' | 'entry_name' | 'student_number' | 'email', string | null> & {
+  is_from_platform: boolean | null
+}
+
+export function toRosterEntry({ entry_id: id, ...row }: EntryRow): Member['entry'] {
+  if (id === null) return null
+  const entry = { id, name: row.entry_name!, studentNumber: row.student_number!, email: row.email! }
+  return row.is_from_platform ? { ...entry, isFromPlatform: true } : entry
+}
+
 /** In the order of their names. With `users`, only those. */
 export async function listClassMembers(db: Db, classId: string, users?: readonly string[]): Promise<Learner[]> {
   const members = db
@@ -39,7 +49,7 @@ export async function listClassMembers(db: Db, classId: string, users?: readonly
     .where('members.class_id', '=', classId)
     .$if(users !== undefined, (all) => all.where(sql<boolean>`members.user_id = any(${users}::uuid[])`))
   return (await fetchRowsAsJson(db, members))
-    .map(({ id, name, role, entry_id, ...row }) => ({
+    .map(({ id, name, role, ...row }) => ({
       id,
       name,
       role,
@@ -48,16 +58,7 @@ export async function listClassMembers(db: Db, classId: string, users?: readonly
       group: row.group_name,
       joined: Date.parse(row.joined_at),
       deleted: row.deleted_at === null ? null : Date.parse(row.deleted_at),
-      entry:
-        entry_id === null
-          ? null
-          : {
-              id: entry_id,
-              name: row.entry_name!,
-              studentNumber: row.student_number!,
-              email: row.email!,
-              ...(row.is_from_platform && { isFromPlatform: true as const }),
-            },
+      entry: toRosterEntry(row),
       gradesRevision: row.grades_revision,
       runsRevision: row.runs_revision,
     }))

@@ -43,7 +43,7 @@ export async function readRoster(
   if (layout.people.length > MAX_ROSTER_ENTRIES)
     throw new UsageError(`${file} has ${layout.people.length} rows, and a roster can have up to ${MAX_ROSTER_ENTRIES}.`)
   if (layout.names.length === 0)
-    throw new UsageError(`${file} has no column of names. Call it Name, or call two of them First name and Last name.`)
+    throw new UsageError(`${file} has no column of names. Use the heading Name, or First name and Last name.`)
   if (table.head.some((heading) => EMAIL.test(readCellText(heading)) || /^\d{4,}$/.test(readCellText(heading))))
     throw new UsageError(`${file} has no headings. Add a first row such as: Name, Student number, Email.`)
   const guessed = columnsOf(table, layout.ids)
@@ -93,7 +93,7 @@ export async function readRoster(
   if (number === undefined && email !== undefined && chosen.studentNumber === undefined)
     notes.push(`No column of ${file} was recognised as the student number. If there is one, choose it.`)
   if ((number ?? email) === undefined)
-    notes.push(`${file} has no column Student number or Email, so learners can be matched only by their names.`)
+    notes.push(`${file} has no Student number or Email column, so learners can be matched only by their names.`)
   const heading = (...some: (number | undefined)[]): string =>
     some.flatMap((i) => (i === undefined ? [] : [readCellText(table.head[i])])).join(', ')
   return {

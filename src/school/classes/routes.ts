@@ -120,7 +120,7 @@ export const CLASS_ROUTES = [
       if (entry === undefined) return invite(school, origin, inClass.id, role)
       if (role !== 'learner') throw new HttpError(422, 'Only learners have places on the roster.')
       if (!(await listFreeEntries(school.db, inClass.id)).some(({ id }) => id === entry))
-        throw new HttpError(409, 'This place is no longer free. Whoever has it can join with the class’s link.')
+        throw new HttpError(409, 'This place on the roster is taken. Its holder can join with the class’s link.')
       return invite(school, origin, inClass.id, role, entry)
     },
   }),

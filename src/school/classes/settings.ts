@@ -19,7 +19,7 @@ export const toSettingsColumns = ({ name, isOpen, isRosterOnly, handsInOnPass, h
 
 const SENTENCES: { [Key in keyof ClassSettings]: (settings: ClassSettings) => string } = {
   name: ({ name }) => `The class is called “${name}”.`,
-  isOpen: ({ isOpen }) => (isOpen ? 'The sign-in page offers the class.' : 'Joining needs an invitation.'),
+  isOpen: ({ isOpen }) => (isOpen ? 'The class is listed on the sign-in page.' : 'Joining needs an invitation.'),
   isRosterOnly: ({ isRosterOnly }) =>
     isRosterOnly ? 'Only those on the roster can join.' : 'Those who are not on the roster can join too.',
   handsInOnPass: ({ handsInOnPass }) =>

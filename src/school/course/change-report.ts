@@ -46,7 +46,7 @@ export function formatCourseChange(change: CourseChange): string {
     ...faulty.map(({ id, failures }) => [
       `warning: the withheld checks of ${id} may be wrong, so the school gives no grades for it.`,
       ...failures.map((failure) => `  ${failure}`),
-      '  Correct them, restart the school, and then regrade the lesson on the class page.',
+      '  Fix the checks, restart the school, and then regrade the lesson on the class page.',
     ]),
     lessons.length === 0
       ? []
@@ -59,7 +59,7 @@ export function formatCourseChange(change: CourseChange): string {
         ],
     dropped
       ? [
-          `Totals now leave out ${plural(dropped.after, 'lowest grade')} instead of ${dropped.before}, unless a class has its own rule.`,
+          `Totals now drop ${plural(dropped.after, 'lowest grade')} instead of ${dropped.before}, unless a class has its own rule.`,
         ]
       : [],
     listGradeChanges('This changes', change),

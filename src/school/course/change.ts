@@ -117,10 +117,10 @@ async function compareDropped({ db, course }: School): Promise<CourseChange['dro
 /** [SC188] The list of changed grades shows neither. */
 const OF_SCHEME = 'The new scheme can change totals, or release results that are held back.'
 
-const KEEPS_ITS_OWN = 'It has changed in the course. This class keeps its own edition.'
+const KEEPS_ITS_OWN = 'The course’s edition has changed. This class keeps its own edition.'
 
 export const renameAdvice = (from: string, to: string): string =>
-  `If it was renamed, start the school with --renamed ${from}=${to}, and its grades, rules and drafts move too.`
+  `If the lesson was renamed, start the school with --renamed ${from}=${to} to move its grades, rules and drafts.`
 
 /** [SC8] Makes the school follow its present course, and records in each class's history what that has changed. */
 export async function applyChange(school: School, change: CourseChange): Promise<void> {

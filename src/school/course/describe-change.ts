@@ -45,9 +45,9 @@ function describeChecks(old: SyllabusEntry, next: SyllabusEntry): string[] {
   const changes = [
     ...name('Learners’ edits now count in', next.editable, old.editable),
     ...name('Learners’ edits no longer count in', old.editable, [...(next.editable ?? []), ...(next.locked ?? [])]),
-    ...name('It now locks', next.locked, old.locked),
+    ...name('The lesson now locks', next.locked, old.locked),
   ]
-  return changes.length === 0 ? ['Its checks have changed.'] : ['Its grading has changed.', ...changes]
+  return changes.length === 0 ? ['The checks have changed.'] : ['The grading has changed.', ...changes]
 }
 
 const DEFAULTS = {
@@ -59,31 +59,31 @@ const DEFAULTS = {
 export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: Usage): string[] {
   const { submissions, drafts, running } = usage
   const differs = (key: keyof SyllabusEntry): boolean => !isDeepStrictEqual(old[key], next[key])
-  const sittings = ifAny(running, 'sitting', 'Whoever is sitting it goes on with the edition that they began')
+  const sittings = ifAny(running, 'sitting', 'Running sittings continue with their original edition')
   if (next.isRetired)
     return old.isRetired
       ? []
       : [
-          'It has left the course. Its grades stay in the gradebook, and nothing more can be handed in.',
-          ...ifAny(drafts, 'draft', 'Learners cannot open their work until it returns'),
+          'The lesson was removed. Its grades stay in the gradebook, and nothing more can be handed in.',
+          ...ifAny(drafts, 'draft', 'Learners cannot open their work until the lesson is restored'),
           ...sittings,
         ]
   return [
-    ...(differs('id') ? [`It was called ${old.id}. Its grades, rules and drafts move with it.`] : []),
-    ...(old.isRetired && !differs('id') ? ['It is back in the course.'] : []),
+    ...(differs('id') ? [`The lesson was renamed from ${old.id}. Its grades, rules and drafts move with it.`] : []),
+    ...(old.isRetired && !differs('id') ? ['The lesson is back in the course.'] : []),
     ...(differs('checks')
       ? [
           ...describeChecks(old, next),
-          ...ifAny(submissions, 'submission', 'Results stay as they are until an instructor regrades it'),
+          ...ifAny(submissions, 'submission', 'Results do not change until an instructor regrades'),
         ]
       : []),
     ...(differs('pointsMax')
-      ? [`Its maximum goes from ${old.pointsMax} to ${next.pointsMax} points, and every grade keeps its share.`]
+      ? [`The maximum goes from ${old.pointsMax} to ${next.pointsMax} points, and every grade is scaled to match.`]
       : []),
     ...(differs('starter') && drafts > 0
       ? [
-          'Its starter has changed.',
-          ...ifAny(drafts, 'draft', 'Learners keep their edits, and get any that no longer fit in a separate file'),
+          'The starter code has changed.',
+          ...ifAny(drafts, 'draft', 'Learners keep their edits, and conflicting edits go into a separate file'),
         ]
       : []),
     ...(differs('policy') ? ['Its rules in grading.yaml have changed.'] : []),

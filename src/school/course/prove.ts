@@ -21,7 +21,7 @@ export async function proveSyllabusEntries(
       let proof: Proof | undefined
       if (known?.digest === graded.digest) proof = { ...known, isTransient: false }
       else if (hasWithheldChecks(graded)) {
-        say(`Trying the withheld checks of ${id} on its solution`)
+        say(`Running the withheld checks of ${id} on its solution`)
         proof = await proveWithheld(grader, graded, { ...limits, ended: new AbortController().signal })
         proof.pointsMax ??= known?.pointsMax ?? null
       }

@@ -21,11 +21,11 @@ export function readRenamed(
       throw new UsageError(`--renamed ${text}: ${why}`)
     }
     if (from === '' || to === '' || rest.length > 0) refuse('write OLD=NEW, such as 01-rest/02-old=01-rest/02-new.')
-    const graded = course.lessons.get(to) ?? refuse(`the course has no lesson ${to}. Write it with its part's folder.`)
+    const graded = course.lessons.get(to) ?? refuse(`the course has no lesson ${to}. Include its part's folder.`)
     if (course.lessons.has(from)) refuse(`the course still has ${from}.`)
-    if (!isKnown(from)) refuse(`this school has never had a lesson ${from}. Write it with its part's folder.`)
-    if (graded.lesson.sitting) refuse('a drill or an exam cannot be renamed, because its sittings name it.')
-    if (renamed.has(to) || [...renamed.values()].includes(from)) refuse('one of these is in another --renamed too.')
+    if (!isKnown(from)) refuse(`this school has never had a lesson ${from}. Include its part's folder.`)
+    if (graded.lesson.sitting) refuse('a drill or an exam cannot be renamed, because its sittings refer to its name.')
+    if (renamed.has(to) || [...renamed.values()].includes(from)) refuse('another --renamed has the same lesson.')
     renamed.set(to, from)
   }
   return renamed

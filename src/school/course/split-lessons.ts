@@ -58,15 +58,15 @@ async function passesOfWhole(db: Db, half: SecondHalf) {
 }
 
 export const describeSplit = ({ splitFrom }: SecondHalf): string[] => [
-  `It is new: the second half of ${splitFrom}. A submission that passed the whole lesson counts for it too.`,
-  'Everybody else has to hand it in. It takes no dates, excuses or points by hand from the first half.',
+  `This new lesson is the second half of ${splitFrom}. A submission that passed the whole lesson counts for it too.`,
+  'Everybody else has to hand it in. Dates, excuses and overrides are not copied from the first half.',
 ]
 
 /** Names what shapes a learner's grade in the first half, but not in the second; undefined if there is nothing. */
 function leftBehind(first: LessonStanding, second: LessonStanding): string | undefined {
   if (second.isExcused || second.isOverridden) return undefined
   if (first.isExcused) return 'The excuse'
-  if (first.isOverridden) return 'The grade by hand'
+  if (first.isOverridden) return 'The override'
   return first.points !== first.earned && second.points !== null && !second.isLate ? 'The late penalty' : undefined
 }
 
@@ -96,7 +96,7 @@ export async function gradesFromWhole(
       const left = first && leftBehind(first, after)
       const change = { classId, learner, lesson: entry.id, after }
       if (after.points !== before.points) {
-        const counts = `The pass of ${wholeId}, from which this lesson was split, counts for it too.`
+        const counts = `This lesson was split from ${wholeId}, so passing that lesson counts here too.`
         changes.push({ ...change, before, why: left ? `${counts} ${left} does not carry over.` : counts })
       } else if (left) {
         const why = `${left} in ${wholeId}, from which this lesson was split, does not carry over.`

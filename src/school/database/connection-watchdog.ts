@@ -40,7 +40,7 @@ export function watchConnections(settings: ClientConfig, silenceMs: number, log:
       await pause(silenceMs, undefined, { ref: false })
       if (socket.destroyed || socket.bytesRead !== heard) return
     }
-    log.warn('a connection to the database has fallen silent, as after a failover, and is replaced')
+    log.warn('a connection to the database stopped responding, perhaps after a failover, and is being replaced')
     socket.destroy(new Error('the database has stopped responding on this connection'))
     await finds(END_SESSION, comment)
   }

@@ -49,10 +49,10 @@ function adviceOn(error: unknown): string {
   const { code = '', syscall } = error as NodeJS.ErrnoException
   if (UNKNOWN_AUTHORITY.test(code))
     return (
-      'Its certificate comes from an authority that is not known here. Download the CA certificate from your ' +
+      'The server’s certificate is signed by an unknown authority. Download the CA certificate from your ' +
       'provider, and end the address with ?sslmode=verify-full&sslrootcert=FILE.'
     )
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'Use the host name for which its certificate was issued.'
   if (syscall === 'open') return 'Check the files that the address names in sslrootcert, sslcert and sslkey.'
-  return `Check that it is running. ${FORM}`
+  return `Check that the server is running. ${FORM}`
 }

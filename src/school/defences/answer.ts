@@ -8,7 +8,7 @@ import type { SittingRow } from './tables.ts'
 
 /** The question that the path names as `:number`, if the caller may answer it now. */
 function requirePresent({ caller, params }: Call<'member'>, sitting: SittingRow): Question {
-  if (sitting.ended_at !== null) throw new HttpError(409, 'The defence is over, so this was not saved.')
+  if (sitting.ended_at !== null) throw new HttpError(409, 'The defence is over, so your answer was not saved.')
   if (sitting.session_hash !== caller.session) throw new HttpError(409, 'The defence has moved to another device.')
   if (params['number'] !== String(sitting.answered))
     throw new HttpError(409, 'You have moved on from this challenge. Answers are final.')

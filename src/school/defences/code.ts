@@ -47,6 +47,6 @@ export async function requireCode(call: Call<'member'>, lesson: string, typed: s
     (minutes) => `There were too many wrong codes. Try again in ${minutes} min.`,
   )
   if (typed.replaceAll(/[\s-]/g, '') !== code.text)
-    throw new HttpError(422, 'That is not the code. Check it with your supervisor.')
+    throw new HttpError(422, 'That code is wrong. Check it with your supervisor.')
   await forgive()
 }

@@ -13,7 +13,7 @@ export async function reopenDefence(school: School, db: Db, sitting: SittingRow,
   refuseUnlessReopenable(sitting, latest.id === id)
   const open = sitting.challenges!.length - sitting.answered
   if (open === 0)
-    throw new HttpError(409, 'Every challenge has its answer, which is final. Allow an extra attempt instead.')
+    throw new HttpError(409, 'Every challenge already has a final answer. Allow an extra attempt instead.')
   await updateSitting(db, sitting)
     .set({ reopened_at: new Date(school.now()), reopened_minutes: minutes })
     .execute()

@@ -17,8 +17,8 @@ function describeSitting(one: SittingOutline, own: Candidacy, now: number): Defe
     score: summary ? (summary.isUngraded ? 'none' : summary.points) : null,
     flags: [
       describeMoves(one.moves),
-      one.repeats > 0 && `They had practised ${one.repeats} of its challenges.`,
-      one.work_id !== own.lesson.standing.best && 'Another hand-in now counts for the lesson.',
+      one.repeats > 0 && `They had practised ${one.repeats} of these challenges.`,
+      one.work_id !== own.lesson.standing.best && 'The defended hand-in is no longer the one that counts.',
     ].filter((flag) => flag !== false),
   }
 }

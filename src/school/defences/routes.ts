@@ -29,7 +29,7 @@ const DEFENCE = '/api/classes/:class/defences/:part/:name'
 const SITTING = '/api/classes/:class/defence-sittings/:sitting'
 
 function countField(what: keyof typeof MAX_TERMS) {
-  const message = `A defence has from 1 to ${MAX_TERMS[what]} ${what}.`
+  const message = `A defence must have from 1 to ${MAX_TERMS[what]} ${what}.`
   return z.int(message).check(z.minimum(1, message), z.maximum(MAX_TERMS[what], message))
 }
 

@@ -64,7 +64,7 @@ export async function refuseIfDefended(db: Db, defence: { class_id: string; less
   if (begun || latest.some(({ points, bonus }) => points !== null || bonus > 0))
     throw new HttpError(
       409,
-      'Somebody has begun this defence, or has points in it. To leave it out of the totals, make it practice under Scheme.',
+      'Somebody has begun this defence, or has points in it. To exclude it from totals, set it to Practice under Scheme.',
     )
 }
 

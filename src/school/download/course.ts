@@ -19,7 +19,7 @@ function findLesson(course: SchoolCourse, { id, own }: DownloadedLesson): Graded
   const ofCourse = course.lessons.get(id)
   if (own === undefined) {
     if (ofCourse) return ofCourse
-    throw new UsageError(`the course has no lesson ${id}, which the class has. Name the school’s course with --course.`)
+    throw new UsageError(`the course has no lesson ${id}, which the class has. Pass the school’s course with --course.`)
   }
   const { part, order } = (ofCourse ?? own.built.variants[0]!).lesson
   const graded = gradedEdition({ course, syllabus: new Map() }, own.built, { id, part, order })
@@ -38,7 +38,7 @@ export async function loadDownloadedCourse(
   const offered = outline.lessons.map(({ id }) => id)
   const chosen = begun.filter(({ id }) => inputs.lesson === undefined || offered.includes(id))
   const wanted = chosen.filter(({ canBeGraded }) => canBeGraded)
-  if (wanted.length === 0) throw new UsageError('the download holds no work for these lessons.')
+  if (wanted.length === 0) throw new UsageError('the download contains no work for these lessons.')
   // A class's own edition may use the world and the packages of any lesson of the course.
   const loaded = await outline.load(wanted.some(({ own }) => own) ? offered : wanted.map(({ id }) => id))
   warnOfCourseProblems(loaded)
@@ -49,7 +49,7 @@ export async function loadDownloadedCourse(
   const lacking = wanted.filter(({ id, hasWithheld }) => hasWithheld && !needsProof(lessons.get(id)!))
   if (lacking.length > 0)
     throw new UsageError(
-      `the school grades ${list(lacking)} with withheld checks or seeds. Name its folder with --withheld.`,
+      `the school grades ${list(lacking)} with withheld checks or seeds. Pass their folder with --withheld.`,
     )
   const rewritten = (inputs.withheld === undefined ? [] : wanted).filter(
     ({ id, written }) => written !== digestWrittenRules(buildSyllabusEntry(lessons.get(id)!, withheld.policy(id))),
@@ -67,9 +67,9 @@ export async function loadDownloadedCourse(
       rewritten.length === 0
         ? []
         : [
-            `grading.yaml has other rules for ${list(rewritten)} than the school had, and those of the school were used. Make the change in the school, and download the work again.`,
+            `grading.yaml and the school have different rules for ${list(rewritten)}. The school’s were used. Make the change in the school, and download the work again.`,
           ],
     notes:
-      kept.length === 0 ? [] : [`Only a school can grade ${list(kept)}, so the totals have the school’s grades there.`],
+      kept.length === 0 ? [] : [`Only a school can grade ${list(kept)}, so the totals use the school’s grades there.`],
   }
 }

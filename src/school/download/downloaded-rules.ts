@@ -14,7 +14,7 @@ const isBegun = ({ works, part }: DownloadedCell): boolean => works.length > 0 |
 
 /** [GR17] A school's rules, decisions and groups, in place of those of grading.yaml. */
 export class DownloadedRules implements DecisionLookup, GroupLookup {
-  readonly byHand = 'by hand in the school'
+  readonly byHand = 'as an override in the school'
   readonly #class: ClassRules
   readonly #cells: ReadonlyMap<Learner, Cells>
   readonly #byName: ReadonlyMap<string, Learner>
@@ -92,9 +92,9 @@ export class DownloadedRules implements DecisionLookup, GroupLookup {
     })
     const notes = [
       differing.length > 0 &&
-        `These grades differ from the school’s, as they do if the checks have changed: ${formatTruncatedList(differing, 10)}.`,
+        `These grades differ from the school’s, perhaps because the checks have changed: ${formatTruncatedList(differing, 10)}.`,
       held.size > 0 &&
-        `The school holds back results of ${formatTruncatedList([...held])}, which its totals leave out. The feedback shows them.`,
+        `The school holds back results of ${formatTruncatedList([...held])}, and excludes them from its totals. The feedback here reveals them.`,
     ].filter((note) => note !== false)
     const lessons = results.lessons.map((lesson) => {
       const { terms, part } = this.#class.lessons.find(({ id }) => id === lesson.id)!.usual

@@ -75,7 +75,7 @@ async function listAddedFolders({ folder, place }: SchoolDownload, names: readon
 
 function refuseOtherTimes({ folder }: SchoolDownload, { times = [], trustFileTimes }: ClassInputs): void {
   if (trustFileTimes || times.some((file) => path.resolve(file) !== path.resolve(folder, TIMES_FILE)))
-    throw new UsageError('a school’s download has its own times, so leave out --times and --trust-file-times.')
+    throw new UsageError('a school’s download includes the hand-in times, so omit --times and --trust-file-times.')
 }
 
 /** [GR17] Reads a class from its school's download, under the rules and decisions that it had there. */

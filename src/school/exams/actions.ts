@@ -79,11 +79,11 @@ export async function recordSittingUpdate(
     .executeTakeFirstOrThrow()
 }
 
-const refusal = (why: string): HttpError => new HttpError(422, `The school has refused your last actions: ${why}.`)
+const refusal = (why: string): HttpError => new HttpError(422, `The school rejected your latest actions: ${why}.`)
 
 /** How many of the stored actions the page still has, and which ones are new. */
 async function compared(db: Db, sitting: Sitting, { from, commands, now }: SittingUpdate) {
-  if (from > sitting.received) throw refusal('some that came before them are missing')
+  if (from > sitting.received) throw refusal('some earlier actions are missing')
   const stored = from < sitting.received ? await loadSittingActions(db, sitting, from) : []
   const differs = stored.findIndex((action, i) => !isDeepStrictEqual(action, commands[i]))
   const same = differs < 0 ? stored.length : differs
@@ -94,10 +94,10 @@ async function compared(db: Db, sitting: Sitting, { from, commands, now }: Sitti
 
 function checkActions(actions: readonly TimedCommand[], earliest: Ns, latest: Ns, plan: Plan): void {
   for (const [i, { t, command }] of actions.entries()) {
-    if (t < (actions[i - 1]?.t ?? earliest)) throw refusal('one is dated before a moment that the sitting had passed')
-    if (t > latest) throw refusal('one is dated after the moment that the sitting has reached')
+    if (t < (actions[i - 1]?.t ?? earliest)) throw refusal('an action’s timestamp is out of order')
+    if (t > latest) throw refusal('an action’s timestamp is in the future')
     const why = explainForbiddenCommand(command, plan)
-    if (why !== '') throw new HttpError(422, `The school has refused your last actions. ${why}`)
+    if (why !== '') throw new HttpError(422, `The school rejected your latest actions. ${why}`)
   }
 }
 
@@ -105,7 +105,7 @@ function checkActions(actions: readonly TimedCommand[], earliest: Ns, latest: Ns
 async function rollBack(db: Db, sitting: Sitting, kept: number): Promise<void> {
   const changes = counting(db, sitting).select('number').where('is_code', '=', true)
   const last = await changes.orderBy('number', 'desc').limit(1).executeTakeFirst()
-  if (last?.number !== kept) throw refusal('they differ from those that it has received')
+  if (last?.number !== kept) throw refusal('they differ from the actions already received')
   if (sitting.rollbacks >= SITTING_LIMITS.rollbacks)
     throw refusal(`only ${SITTING_LIMITS.rollbacks} changes can be rolled back`)
   const undone = db.updateTable('sitting_actions').where('sitting_id', '=', sitting.id).where('number', '>=', kept)

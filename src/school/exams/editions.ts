@@ -78,7 +78,7 @@ export async function storeCourseExams(school: School): Promise<void> {
       } else if (sitting.ending === null)
         log.warn(
           { sitting: sitting.id, lesson: sitting.lesson },
-          'a running sitting began under Faultline 0.1, and the course no longer has its edition, so it cannot go on. ' +
+          'a running sitting began under Faultline 0.1, and the course no longer has its edition, so it cannot continue. ' +
             'Start the school once with the earlier course, and reopen the sitting if it has ended.',
         )
     }

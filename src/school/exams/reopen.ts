@@ -36,7 +36,7 @@ export async function reopen(school: School, db: Db, sitting: Sitting, minutes: 
   if ((await loadSittingExam({ ...school, db }, sitting)) === undefined)
     throw new HttpError(
       409,
-      'The school no longer has the edition of this sitting. Start it once with the earlier course, or allow another attempt.',
+      'The school no longer has this sitting’s edition. Start the school once with the earlier course, or allow another attempt.',
     )
   const [reached, number] = [await stoppedAt(db, sitting), (await listReopenings(db, sitting)).length]
   const before = { ending: ending!, ended_at: ended_at!, reached, submission_id: submission_id! }

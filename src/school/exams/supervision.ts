@@ -27,8 +27,8 @@ const flagsOf = ({
   [
     late_actions > 0 && `${plural(late_actions, 'action')} arrived late, by up to ${minutesText(longest_delay)}.`,
     describeMoves(moves),
-    rollbacks > 0 && `The page rolled back ${plural(rollbacks, 'change')} of code.`,
-    refusals > 0 && `The school refused actions ${howOften(refusals)}.`,
+    rollbacks > 0 && `The page rolled back ${plural(rollbacks, 'code change')}.`,
+    refusals > 0 && `The school rejected actions ${howOften(refusals)}.`,
   ].filter((flag) => flag !== false)
 
 const asSupervised = (one: Parameters<typeof toOfficialSitting>[0] & { name: string }): SupervisedSitting => ({

@@ -12,7 +12,7 @@ import type { Reopening, Sitting } from './tables.ts'
 
 const ENDED: Record<Ending, string> = {
   'handed-in': 'Handed in.',
-  expired: 'The school had no more news, and the time ran out.',
+  expired: 'The time ran out, with no further activity received.',
   outdated: 'The sitting ended because the exam had changed.',
 }
 
@@ -35,7 +35,7 @@ function wordsOf(command: WorldCommand): Pick<TimelineEntry, 'text' | 'detail'> 
     case 'cancel':
       return { text: `Cancelled a statement in ${command.process}.` }
     default:
-      return { text: text || 'Used a connection into the lab.' }
+      return { text: text || 'Connected to a service in the lab.' }
   }
 }
 

@@ -22,7 +22,7 @@ type NamedLearner = ReturnType<typeof toNamedPerson>
 export const withNamesConfirmed = (learners: readonly Learner[]): Learner[] =>
   learners.map((one) => ({ ...one, isNameConfirmed: true }))
 
-const SELF_CHOSEN = 'a learner has chosen that name, so confirm it or give them their place under People'
+const SELF_CHOSEN = 'a learner chose that name, so confirm it or match them to the roster under People'
 
 const toSpelling = (text: string) => ({
   key: text.normalize().trim().toLowerCase(),

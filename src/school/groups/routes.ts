@@ -81,8 +81,8 @@ async function recordGroups(call: Regrouping, db: Db): Promise<void> {
       user_id: id,
       text: group === null ? 'No longer in a group.' : `Joined the group “${group}”.`,
     })),
-    ...kept.map(({ lesson }) => ({ ...event, lesson, text: 'The lesson keeps the groups that it had.' })),
-    ...released.map(({ lesson }) => ({ ...event, lesson, text: 'The lesson has the class’s present groups.' })),
+    ...kept.map(({ lesson }) => ({ ...event, lesson, text: 'The lesson keeps its earlier groups.' })),
+    ...released.map(({ lesson }) => ({ ...event, lesson, text: 'The lesson uses the class’s current groups.' })),
   ])
   const names = new Set(moved.flatMap(([{ group }, next]) => [group, next]).filter((name) => name !== null))
   const isAffected = (one: Learner): boolean =>

@@ -86,7 +86,7 @@ export function createApp(school: School, origin: string, routes: readonly Route
   app.onError((err) => {
     if (err instanceof HttpError) return responseTo(err)
     school.log.error({ err }, 'a request failed')
-    return responseTo(new HttpError(500, 'The school had an error. Try again in a moment.'))
+    return responseTo(new HttpError(500, 'The school’s server had an error. Try again in a moment.'))
   })
   return app
 }
@@ -113,7 +113,7 @@ function limitBody(limit: number): MiddlewareHandler {
 }
 
 function tooLarge(limit: number): never {
-  throw new HttpError(413, `This is too large: the school accepts up to ${limit / 1024} KiB here.`)
+  throw new HttpError(413, `The request is too large: the school accepts up to ${limit / 1024} KiB here.`)
 }
 
 function responseTo(error: HttpError): Response {

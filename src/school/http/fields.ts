@@ -34,12 +34,10 @@ export const parseListOffset = (request: Request): number =>
 
 const YEARS = 'Choose a date between the years 2000 and 2999.'
 export const timeField = z.nullable(z.int().check(z.minimum(Date.UTC(2000, 0), YEARS), z.lt(Date.UTC(3000, 0), YEARS)))
-export const timeZoneField = z.nullable(
-  z.string().check(z.refine(isTimeZone, 'The school does not know this time zone.')),
-)
+export const timeZoneField = z.nullable(z.string().check(z.refine(isTimeZone, 'This time zone is not recognised.')))
 export const toNullableDate = (at: number | null): Date | null => (at === null ? null : new Date(at))
 
-const MINUTES = 'Extra time is a whole number of minutes, from 0 to 600.'
+const MINUTES = 'Extra time must be a whole number of minutes, from 0 to 600.'
 export const extraMinutesField = z.int(MINUTES).check(z.minimum(0, MINUTES), z.maximum(600, MINUTES))
 
 /** The user cannot correct a name that comes from a platform or a provider, so it is made to fit instead of being refused. */

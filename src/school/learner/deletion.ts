@@ -58,7 +58,7 @@ async function refuseLastOwner(db: Db, user: string): Promise<void> {
     .forUpdate()
     .execute()
   if (owners.length === 1 && owners[0]!.id === user)
-    throw new HttpError(409, 'You are the school’s only owner, so your account cannot be deleted until it has another.')
+    throw new HttpError(409, 'You are the school’s only owner. Add another owner before deleting your account.')
 }
 
 /** `db` is a transaction. The other tables follow by `on delete cascade`. */

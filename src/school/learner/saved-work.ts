@@ -43,9 +43,9 @@ export async function saveWork(
   if ((await sql`${swap} returning revision`.execute(db)).rows.length > 0) return { revision }
 
   if ((await db.selectNoFrom(fits.as('fits')).executeTakeFirstOrThrow()).fits)
-    throw new HttpError(409, 'Another device has saved this lesson since. Merge its version first.')
+    throw new HttpError(409, 'Another device has saved a newer version of this lesson. Merge it first.')
   const limit = WORK_LIMITS.account / 2 ** 20
-  throw new HttpError(413, `Your account is full: it holds up to ${limit} MiB.`)
+  throw new HttpError(413, `Your account is full: the limit is ${limit} MiB.`)
 }
 
 /** Returns the work whose revision is not the one that a browser knows. */

@@ -62,7 +62,7 @@ export async function positionLesson(
   const others = inPart.filter((one) => one.id !== id)
   const before = others.find((one) => one.id === to.after)
   if (inPart.length === 0 || (to.after !== null && before === undefined))
-    throw new HttpError(422, 'The class no longer has this place. Reload the page, and choose another.')
+    throw new HttpError(422, 'That position no longer exists. Reload the page, and choose another.')
   const ids = others.map((one) => one.id).toSpliced(before ? others.indexOf(before) + 1 : 0, 0, id)
   for (const [position, lesson] of ids.entries()) await setLesson(db, classId, lesson, { part: to.part, position })
   // PostgreSQL cannot keep a NUL in text.
@@ -87,7 +87,7 @@ export async function assertCurrentEdition(
   const what = when
     ? `${last!.name ?? 'Somebody'} changed “${current.entry.title}” on ${when} UTC`
     : `The course has “${current.entry.title}” in this folder`
-  throw new HttpError(409, `${what}, and you did not begin with that edition. Nothing was changed: open it first.`)
+  throw new HttpError(409, `${what}, and your draft is not based on that edition. Nothing changed: open it first.`)
 }
 
 /** What a class's syllabus would say of a lesson with this edition; with the course's own if `built` is null. */
@@ -104,7 +104,7 @@ async function describeEdition({ school, inClass }: ByInstructor, db: Db, next: 
   const old = school.syllabus.get(next.id)
   if (old === undefined) return ['The class gets a new lesson.']
   const described = describeChange(old, next, (await countLessonUsage(db, inClass.id)).get(next.id) ?? UNUSED)
-  return described.length > 0 ? described : ['Its checks, its points and learners’ work stay as they are.']
+  return described.length > 0 ? described : ['The lesson’s checks and points, and learners’ work, are unchanged.']
 }
 
 /** [SC102] Gives a class an edition, and returns how that changes the lesson. */

@@ -12,7 +12,7 @@ import { HttpError } from '../http/route.ts'
 export async function folderInCourse(course: SchoolCourse, id: string): Promise<LessonFolder> {
   const place = readCourse(course.folder).lessons.find((one) => one.id === id)
   if (place === undefined)
-    throw new HttpError(409, 'The course’s folder has changed since the school started. Have the school restarted.')
+    throw new HttpError(409, 'The course’s folder has changed. Ask the school’s operator to restart the school.')
   const files: Files = {}
   // Reading a lesson unifies its line ends, and a folder keeps its bytes.
   for (const file of Object.keys(await readFiles(place.folder, [])))

@@ -24,7 +24,7 @@ const draftsOf = (db: Db, { id }: Caller) => db.selectFrom('lesson_drafts').wher
 async function refuseUnlessStaff(db: Db, { id, isOwner }: Caller): Promise<void> {
   const roles = db.selectFrom('members').select('role').where('user_id', '=', id)
   if (!isOwner && !(await roles.where('role', '!=', 'learner').executeTakeFirst()))
-    throw new HttpError(422, 'The school keeps the drafts of its instructors and assistants only.')
+    throw new HttpError(422, 'Only instructors and assistants can save lesson drafts at the school.')
 }
 
 /** Compares and swaps. The browsers settle conflicts. */
@@ -38,14 +38,14 @@ async function save(call: Call<'signed-in', { follows: number; draft: LessonDraf
     const all = await draftsOf(db, caller).select(['id', 'revision', 'bytes']).orderBy('revision', 'desc').execute()
     const present = all.find((one) => one.id === id)
     if ((present?.revision ?? 0) !== body.follows)
-      throw new HttpError(409, 'Another browser has saved this draft since.')
+      throw new HttpError(409, 'Another browser has saved a newer version of this draft.')
     if (draft !== null || present === undefined) await refuseUnlessStaff(db, caller)
     const others = all.filter((one) => one !== present && one.bytes > 0)
     const total = others.reduce((sum, { bytes }) => sum + bytes, row.bytes)
     if (draft !== null && (others.length >= LIMITS.drafts || total > LIMITS.account))
       throw new HttpError(
         413,
-        `An account holds up to ${LIMITS.drafts} drafts, with ${LIMITS.account / 2 ** 20} MiB in all. Delete some.`,
+        `An account can store up to ${LIMITS.drafts} drafts, with ${LIMITS.account / 2 ** 20} MiB in all. Delete some.`,
       )
     const forgotten = all.filter((one) => one !== present && one.bytes === 0).slice(MAX_DELETIONS)
     for (const one of forgotten)

@@ -23,6 +23,8 @@ const OF_COURSE = [
   'testsOut',
   'isInShortCourse',
   'shortCourseTasks',
+  'isOnCall',
+  'skills',
   'isOptional',
 ] as const
 

@@ -48,6 +48,6 @@ export async function withCoursePackages(course: SchoolCourse, files: Files, lab
   const lacking = await lackedBy(site, files, lab)
   if (lacking.length === 0) return withSitePackages(files, lab, site)
   const way =
-    'A school fetches no package for an upload. Do without it, or have the lesson added to the course’s folder.'
+    'Uploaded lessons cannot install new packages. Remove them, or have the lesson added to the course’s folder.'
   throw new UsageError([...lacking, way].join('\n'))
 }

@@ -81,7 +81,7 @@ async function readInThread(
     return (await once(worker, 'message', { signal: AbortSignal.any([ended, late]) }))[0] as ReadUpload
   } catch (error) {
     ended.throwIfAborted()
-    const message = `it could not be read: ${late.aborted ? `that takes over ${LIMITS.secondsToRead} s` : getErrorMessage(error)}`
+    const message = `it could not be read: ${late.aborted ? `reading took over ${LIMITS.secondsToRead} s` : getErrorMessage(error)}`
     const help = 'Look for a very large diagram or block of code.'
     return { problems: [{ file: 'lesson.md', line: 1, key: '', message, help }] }
   } finally {
@@ -135,7 +135,7 @@ async function check(
 async function inTime<T>(running: Promise<T>, { seconds, ended }: GradeLimits, stop: () => void): Promise<T> {
   const late = Promise.withResolvers<T>()
   const end = (): void => {
-    late.reject(new Error(`the checks were stopped after ${seconds} s, and the proof with them`))
+    late.reject(new Error(`the checks were stopped after ${seconds} s, so the lesson could not be tested`))
     stop()
   }
   const timer = setTimeout(end, seconds * 1000)

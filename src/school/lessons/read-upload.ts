@@ -39,7 +39,7 @@ export interface ReadUpload {
   asEarlier: Edition[]
 }
 
-const OF_SITTING = fileProblem('lesson.md', 'a drill or an exam needs its course', 'Change it in the course’s folder.')
+const OF_SITTING = fileProblem('lesson.md', 'drills and exams cannot be uploaded', 'Edit it in the course’s folder.')
 
 /** [SC107] Reads an upload with the parser of every lesson. It reads only the course's files from disk, and runs no code. */
 export async function readUpload(given: UploadToRead): Promise<ReadUpload | { problems: SourceProblem[] }> {
@@ -60,7 +60,7 @@ export async function readUpload(given: UploadToRead): Promise<ReadUpload | { pr
     asEarlier: all.map(({ lesson }) => editionOf(lesson)),
   }
   if (JSON.stringify(stored).length <= LIMITS.builtLesson) return { loaded, ...stored }
-  const message = `with its variants, mutants and pictures written out, it has more than ${LIMITS.builtLesson / 1e6} MB`
+  const message = `with its variants, mutants and pictures included, the lesson is over ${LIMITS.builtLesson / 1e6} MB`
   return { problems: [fileProblem('lesson.md', message, 'Make its largest files smaller, or draw fewer variants.')] }
 }
 

@@ -94,9 +94,9 @@ async function folderOf(call: OfStaff): Promise<EditionFolder> {
 }
 
 const IN_TOTALS: Record<CountsFor, string> = {
-  nobody: 'It counts in nobody’s total.',
-  'those-with-a-grade': 'It counts only for those whose total it raises.',
-  everybody: 'It still counts for everybody.',
+  nobody: 'The lesson no longer counts in any total.',
+  'those-with-a-grade': 'The lesson counts only for learners whose total it raises.',
+  everybody: 'The lesson still counts for everybody.',
 }
 
 /** A null `countsFor` restores the lesson. */
@@ -120,7 +120,7 @@ async function setWithdrawn(
   const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id: call.inClass.id, lesson: lesson.id }))
   await previews.where('applied_at', 'is', null).execute()
   const text = countsFor
-    ? `Withdrawn. Its grades stay, and nothing more can be handed in. ${IN_TOTALS[countsFor]}`
+    ? `Withdrawn. Its grades are kept, and nothing more can be handed in. ${IN_TOTALS[countsFor]}`
     : 'Restored.'
   await recordLessonEvent(call, db, lesson.id, text, reason)
 }
@@ -138,9 +138,9 @@ async function chooseEdition(call: Call<'instructor', z.infer<typeof choiceSchem
 async function place(call: Call<'instructor', Place>, db: Db, lessons: ClassLesson[]): Promise<void> {
   const { id, part } = named(call, lessons)
   if (!isAdded(call, id) && part.id !== call.body.part)
-    throw new HttpError(422, 'A lesson of the course stays in its part, because the part’s badge requires it.')
+    throw new HttpError(422, 'A built-in lesson must stay in its part, because the part’s badge requires it.')
   const where = await positionLesson(db, call.inClass.id, lessons, id, call.body)
-  await recordLessonEvent(call, db, id, `Moved. It now comes ${where}.`)
+  await recordLessonEvent(call, db, id, `Moved. The lesson now comes ${where}.`)
 }
 
 /** [SC100] A class's own list of lessons, and their editions. */

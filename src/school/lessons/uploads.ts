@@ -70,7 +70,7 @@ async function addUpload(call: Call<'instructor', { folder: LessonFolder; basedO
     if (all.length >= LIMITS.editions)
       throw new HttpError(
         422,
-        `A class can have ${LIMITS.editions} editions. A copy of it takes only the current ones.`,
+        `A class can have ${LIMITS.editions} editions. Copy the class to keep only the current ones.`,
       )
     const { id } = await db
       .insertInto('lesson_editions')
@@ -92,7 +92,7 @@ async function provedIn(db: Db, { inClass, params }: Call<'instructor'>) {
   const one = unpublished(db, inClass.id).where('id', '=', requireUuid(params['upload'], 'upload'))
   const found = await one.select(['id', 'lesson', 'built']).forNoKeyUpdate().executeTakeFirst()
   if (found === undefined) throw gone()
-  if (found.built === null) throw new HttpError(409, 'The school has not proved this upload.')
+  if (found.built === null) throw new HttpError(409, 'This upload has not passed the school’s tests.')
   return { ...found, built: found.built }
 }
 

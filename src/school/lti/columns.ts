@@ -69,7 +69,7 @@ export async function readColumns(school: School, { url, scope, ...link }: Jobs[
     await school.db.transaction().execute((db) => matchColumns(school, db, link, items))
     await course.set({ columns_problem: '' }).execute()
   } catch (err) {
-    school.log.warn({ err, ...link }, 'the columns of a platform were not read')
+    school.log.warn({ err, ...link }, 'reading a platform’s gradebook columns failed')
     await course.set({ columns_problem: describeLtiError(err) }).execute()
     throw err
   }
@@ -93,7 +93,7 @@ async function matchColumns(school: School, db: Db, link: Link, items: z.infer<t
     const refused = db.selectFrom('lti_scores').select('user_id').where('column_id', '=', id).where('problem', '!=', '')
     if (!(await refused.limit(1).executeTakeFirst())) continue
     await db.deleteFrom('lti_columns').where('id', '=', id).execute()
-    const text = 'A column for this lesson has gone from the platform’s gradebook, so it is sent no more grades.'
+    const text = 'A column for this lesson was removed from the platform’s gradebook, so it no longer receives grades.'
     await recordEvents(db, school.now(), [{ class_id: link.classId, lesson, kind: 'class', text }])
   }
 }

@@ -77,15 +77,15 @@ async function inheritRules(school: School, db: Db, to: string, { realm, history
     () => '',
     (error: unknown) => {
       if (!(error instanceof HttpError)) throw error
-      return ` Some rules could not be copied, because of one in the earlier class. ${error.message}`
+      return ` Some rules could not be copied, because one in the earlier class is invalid. ${error.message}`
     },
   )
   const { handsInOnPass } = await loadClassSettings(db, from.class_id)
   await db.updateTable('classes').set({ hands_in_on_pass: handsInOnPass }).where('id', '=', to).execute()
   const dates =
     days === 0
-      ? 'Its dates have not been moved, so work may count as late until you change them.'
-      : `Its dates have moved by ${plural(days, 'day')}, like the start of the course. Check them.`
+      ? 'The dates have not been moved, so work may count as late until you change them.'
+      : `The dates have moved by ${plural(days, 'day')}, to match the course’s start. Check them.`
   const text = `This course is a copy, so its class has the rules of the original. ${dates}${problem}`
   await db.updateTable('lti_courses').set({ copy_note: text }).where('class_id', '=', to).execute()
   await recordEvents(db, school.now(), [{ class_id: to, kind: 'class', text }])

@@ -94,7 +94,7 @@ export const CHOICE_ROUTE = route({
     if (choice === undefined)
       throw new HttpError(410, 'This page has expired. Close it, and start again in the platform.')
     const { deployment, returnUrl, isMultiple, data } = choice.request
-    if (!isMultiple && items.length > 1) throw new HttpError(422, 'The platform takes one lesson here. Start again.')
+    if (!isMultiple && items.length > 1) throw new HttpError(422, 'The platform accepts only one lesson here.')
     const { client_id, issuer } = await loadPlatform(school.db, choice.platform_id)
     const jwt = await signJwt(school, {
       iss: client_id,

@@ -55,7 +55,7 @@ export type Message = z.infer<typeof messageSchema>
 const keySets = new Map<string, ReturnType<typeof createRemoteJWKSet>>()
 
 export const refusedLaunch = (why: string): HttpError =>
-  new HttpError(400, `The platform’s message was refused: ${why}. If this happens again, tell the school’s owner.`)
+  new HttpError(400, `The platform’s message was rejected: ${why}. If this happens again, tell the school’s owner.`)
 
 /** [SC41] Returns the claims of an id_token that the platform has signed for this school and this login. */
 export async function verifyLaunchToken(

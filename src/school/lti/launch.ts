@@ -96,7 +96,7 @@ export const LAUNCH_ROUTES = [
       if (login?.response?.['receipt'] !== hashOf(body.receipt))
         throw new HttpError(410, 'This sign-in has expired, or began in another tab. Open the activity again.')
       const { id_token, error = 'no reason', error_description = error } = login.response
-      if (id_token === undefined) throw refusedLaunch(`it does not say who you are (${error_description})`)
+      if (id_token === undefined) throw refusedLaunch(`it does not identify you (${error_description})`)
       const platform = await loadPlatform(school.db, login.platform_id)
       const message = await verifyLaunchToken(platform, id_token, login.nonce, school.now())
       return message.message_type === 'LtiDeepLinkingRequest'

@@ -72,6 +72,6 @@ export async function removeMember(school: School, db: Db, class_id: string, use
   await leaveGroups(school, db, class_id, user_id)
   await unenrol(db, class_id, user_id, school.now())
   await dropRosterEntry(db, class_id, user_id)
-  const text = 'Removed from the class: the platform no longer has them as a learner or as staff.'
+  const text = 'Removed from the class: the platform no longer lists them as a learner or as staff.'
   await recordEvents(db, school.now(), [{ class_id, user_id, kind: 'member', text }])
 }

@@ -16,7 +16,7 @@ export class UnreachableError extends HttpError {
 }
 
 export const describeLtiError = (error: unknown): string =>
-  error instanceof HttpError ? error.message : 'The school had an error. Its log has the details.'
+  error instanceof HttpError ? error.message : 'The school’s server had an error. Its log has the details.'
 
 /** What to do about a refusal, by its status. Moodle gives no reason, so these name the usual ones. */
 export type Advice = Partial<Record<number, string>>
@@ -25,13 +25,13 @@ const NOT_ALLOWED = 'Ask the platform’s administrator whether the tool may sti
 export const SERVICE_ADVICE: Advice = { 401: NOT_ALLOWED, 403: NOT_ALLOWED }
 
 const NOT_GRADABLE =
-  'Check there that they are enrolled as a learner, and that the activity is published. If they have left the course, update the members.'
+  'Check on the platform that the learner is enrolled, and that the activity is published. If they have left the course, update the members.'
 export const SCORE_ADVICE: Advice = {
   400: NOT_GRADABLE,
   404: 'If the activity was deleted, the school drops its column when somebody next opens the course from the platform.',
-  409: 'It has a grade that is at least as recent. That usually resolves itself; if not, compare the two servers’ clocks.',
+  409: 'The platform already has a grade that is at least as recent. That usually resolves itself; if not, compare the two servers’ clocks.',
   422: NOT_GRADABLE,
-  500: 'Moodle does that if the grade or its column is locked in the gradebook.',
+  500: 'Moodle responds this way if the grade or its column is locked in the gradebook.',
 }
 
 const NOT_KNOWN =

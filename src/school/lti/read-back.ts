@@ -15,9 +15,9 @@ const ROUNDING = 0.0051
 
 /** What the instructor reads beside the names of the learners. */
 export const MISMATCH_TEXTS: Record<Mismatch, string> = {
-  cut: 'The platform has cut the grade to the maximum, so bonus points are missing there. Moodle keeps them once its administrator turns on “Unlimited grades” in the general settings for grades. Then send all grades again.',
+  cut: 'The platform has capped the grade at the maximum, so bonus points are missing there. Moodle keeps them once its administrator turns on “Unlimited grades” in the general settings for grades. Then send all grades again.',
   other:
-    'The platform shows another grade than the school. Moodle does that if the grade was typed or imported there, until you clear “Overridden”, or if the column has a multiplier or an offset. Correct it there or here, and send all grades again.',
+    'The platform shows a different grade from the school. Moodle does that if the grade was typed or imported there, until you clear “Overridden”, or if the column has a multiplier or an offset. Correct the grade on either side, and send all grades again.',
   unconfirmed:
     'The grade is above the maximum, and the platform did not say whether it has kept the bonus points. Compare it with the platform’s gradebook.',
 }

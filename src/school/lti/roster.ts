@@ -45,7 +45,7 @@ export async function syncRoster(school: School, classId: string, caller: string
   const { db } = school
   const course = await db.selectFrom('lti_courses').selectAll().where('class_id', '=', classId).executeTakeFirst()
   if (!course?.platform_id || course.roster_url === null)
-    throw new HttpError(409, 'No platform offers this class’s roster. Allow that there, and open an activity again.')
+    throw new HttpError(409, 'No platform shares this class’s roster. Allow that there, then reopen an activity.')
   const ofPlatform = db.selectFrom('members').innerJoin('lti_identities', 'lti_identities.user_id', 'members.user_id')
   const rows = await ofPlatform
     .select('members.user_id')

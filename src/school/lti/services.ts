@@ -33,7 +33,7 @@ export function assertRegisteredOrigin({ site }: Platform, url: string, status: 
   if (splitSiteList(site).some((one) => new URL(one).origin === origin)) return
   throw new HttpError(
     status,
-    `The platform names ${origin}, but it is registered as ${site}. If that address is the platform’s too, the school’s owner can add it to the registration.`,
+    `The platform gave the address ${origin}, but is registered as ${site}. If both belong to the platform, the school’s owner can add that address to the registration.`,
   )
 }
 

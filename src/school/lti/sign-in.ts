@@ -19,7 +19,7 @@ export async function signInFromLaunch(school: School, platform: Platform, messa
   const role = toClassRole(roles)
   if (context === undefined) throw refusedLaunch('it does not come from a course')
   if (role === undefined && !canBuildCourse(roles))
-    throw new HttpError(403, 'Only the learners and the staff of this course can open this.')
+    throw new HttpError(403, 'Only the learners and the staff of this course can open this activity.')
   const realm = computePlatformRealm(platform)
   return school.db.transaction().execute(async (db) => {
     const course = { realm, id: context.id, title: context.title, ...readCourseParameters(custom) }

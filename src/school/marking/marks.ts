@@ -35,7 +35,7 @@ const markSchema = z.object({
   text: commentField,
   comments: z
     .array(z.object({ path: z.string(), line: z.int().check(z.minimum(1)), text: commentField }))
-    .check(z.maxLength(MAX_COMMENTS, `A submission can have up to ${MAX_COMMENTS} comments on its lines.`)),
+    .check(z.maxLength(MAX_COMMENTS, `A submission can have up to ${MAX_COMMENTS} line comments.`)),
   follows: z.int(),
 })
 
@@ -82,7 +82,7 @@ async function recordMark(call: Call<'staff', z.infer<typeof markSchema>>, db: D
   const { standing, facts } = await loadExplainedStanding({ ...school, db }, class_id, user, lesson)
   if ((facts.mark?.revision ?? 0) !== follows) {
     const by = facts.mark && (await loadMark(db, facts.mark.revision)).by
-    throw new HttpError(409, `${by ?? 'Somebody'} has just marked this, so nothing was saved.`)
+    throw new HttpError(409, `${by ?? 'Somebody'} has just marked this work, so nothing was saved.`)
   }
   if (standing.best !== submission) throw new HttpError(409, 'Another submission counts now, so nothing was saved.')
   const { rubric } = await loadRubric(db, class_id, lesson)

@@ -14,8 +14,8 @@ import { requireSyllabusEntryParam } from '../teaching/path-params.ts'
 import { recordScheme } from '../teaching/scheme.ts'
 
 const { items: MAX_ITEMS, points: MAX_POINTS } = MARKING_LIMITS
-const MAXIMUM = `Marking can give more than 0 points, and up to ${MAX_POINTS}.`
-const POINTS = `Give a number of points from -${MAX_POINTS} to ${MAX_POINTS}.`
+const MAXIMUM = `A rubric’s maximum must be above 0, and at most ${MAX_POINTS}.`
+const POINTS = `Enter a number of points from -${MAX_POINTS} to ${MAX_POINTS}.`
 export const pointsField = z.number(POINTS).check(z.minimum(-MAX_POINTS, POINTS), z.maximum(MAX_POINTS, POINTS))
 
 const rubricSchema = z.object({
@@ -51,7 +51,7 @@ const describe = (rubric: Rubric | null): string =>
   rubric === null
     ? 'The rubric was removed, so marks no longer count.'
     : [
-        `The rubric gives up to ${plural(rubric.pointsMax, 'point')}, starting from ${rubric.startsFull ? 'those' : '0'}.`,
+        `The rubric gives up to ${plural(rubric.pointsMax, 'point')}, starting from ${rubric.startsFull ? 'the maximum' : '0'}.`,
         ...rubric.items.map(({ text, points }) => `“${text}”: ${signedPoints(points)}.`),
       ].join(' ')
 
@@ -66,9 +66,9 @@ export const RUBRIC_ROUTE = action({
     const { school, inClass, caller } = call
     const [{ rubric, follows, holdsResults }, entry] = [call.body, requireSyllabusEntryParam(call)]
     if (school.course.lessons.get(entry.id)?.lesson.sitting)
-      throw new HttpError(422, 'A drill or an exam has no code to mark. Give bonus points, or points by hand.')
+      throw new HttpError(422, 'A drill or an exam has no code to mark. Give bonus points, or override the grade.')
     if (isDefenceId(entry.id))
-      throw new HttpError(422, 'The school marks a defence. Give bonus points, or points by hand.')
+      throw new HttpError(422, 'Defences are marked automatically. Give bonus points, or override the grade.')
     const present = await loadRubric(db, inClass.id, entry.id)
     if (present.revision !== follows)
       throw new HttpError(409, 'Somebody has just changed this rubric. Nothing was saved: open it again.')

@@ -28,7 +28,7 @@ export function lockDataFolder(data: string, wayOut: string): () => void {
     makePrivateFolder(data)
     isOwn = held.use(new FileLock(path.join(data, 'lock'), PATIENCE_MS)).take()
   } catch (error) {
-    throw new UsageError(`cannot write to the folder ${data} (${getErrorMessage(error)}). Name another with --data.`)
+    throw new UsageError(`cannot write to the folder ${data} (${getErrorMessage(error)}). Choose another with --data.`)
   }
   if (!isOwn) throw new UsageError(`another Faultline is using the folder ${data}. ${wayOut}`)
   const kept = held.move()

@@ -19,8 +19,8 @@ async function isUsedByEarlierVersion(db: Db): Promise<boolean> {
 export async function waitForEarlierVersion(db: Db, say: (text: string) => void): Promise<void> {
   if (!(await isUsedByEarlierVersion(db))) return
   say(
-    'An earlier version of Faultline uses this database, or has just stopped. This one upgrades the database 15 s ' +
-      'after its last server and worker have stopped.',
+    'An earlier version of Faultline uses this database, or has just stopped. This version upgrades the database 15 s ' +
+      'after the last old server and worker have stopped.',
   )
   while (await isUsedByEarlierVersion(db)) await pause(CONFIRM_MS)
 }
@@ -28,6 +28,6 @@ export async function waitForEarlierVersion(db: Db, say: (text: string) => void)
 /** [SC67] A worker may restart by itself once the new version is installed, before a server has made a backup. */
 export async function waitForUpgrade(db: Db, say: (text: string) => void): Promise<void> {
   if (!(await isOfEarlierVersion(db))) return
-  say('The database is that of an earlier version. This worker waits until a server has upgraded it.')
+  say('The database is from an earlier version. This worker waits until a server has upgraded it.')
   while (await isOfEarlierVersion(db)) await pause(CONFIRM_MS)
 }

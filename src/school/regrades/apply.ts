@@ -18,7 +18,7 @@ import { requireLessonParam } from '../teaching/path-params.ts'
 import { findPointsWithoutOverride } from './overtaken.ts'
 import { loadRegradeProgress } from './preview.ts'
 
-const REPLACED = 'A regrade gave more than the points by hand.'
+const REPLACED = 'A regrade gave more points than the override.'
 
 const schema = z.object({ id: z.string(), reason: reasonField, removesPointsOf: z._default(z.array(z.string()), []) })
 
@@ -65,7 +65,7 @@ async function apply(call: Application, db: Db): Promise<Pick<RegradeEffect, 'ov
   const overtaken = await listOvertaken(call, db, lesson)
   for (const user of new Set(body.removesPointsOf)) {
     if (!overtaken.some(({ learner }) => learner.id === user))
-      throw new HttpError(409, 'Somebody has just changed points by hand. Nothing was applied: reload the page.')
+      throw new HttpError(409, 'Somebody has just changed an override. Nothing was applied: reload the page.')
     const own = await loadExplainedStanding(school, classId, user, lesson)
     await insertDecision(call, db, user, own, { ...decisionIn(own), points: null }, { reason: REPLACED })
   }

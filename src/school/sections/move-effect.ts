@@ -35,7 +35,7 @@ export function describeMove(here: LearnerState, there: LearnerState, target: st
         `They have handed in “${title}” in both classes. The limit of ${plural(attemptsAllowed, 'attempt')} covers both, earliest first.`,
       own.decision.revision > 0 &&
         all.decision.revision !== own.decision.revision &&
-        `Both classes have made a decision about “${title}”. These are combined, and the later points by hand stand.`,
+        `Both classes have made a decision about “${title}”. The decisions are combined, and the later override applies.`,
       own.mark !== null &&
         here.rubricOf(lesson) !== null &&
         (rubric === null ||

@@ -72,7 +72,7 @@ async function leavePlatform(db: Db, { user, from, to }: Move, target: string): 
       return isKnown ? [] : [`The learning platform of “${target}” does not know this account, so it gets no scores.`]
     return isKnown
       ? [
-          'Move them on the learning platform too. Its old course keeps their scores, and would put them back in this class.',
+          'Move them on the learning platform too. Their old course there keeps their scores, and would put them back in this class.',
         ]
       : []
   })

@@ -31,7 +31,7 @@ async function refuseUnlessMovable(db: Db, { user, from, to }: Move, target: str
   const former = selectFormerLearners(db, from).select('user_id').where('user_id', '=', user)
   if (roleIn(from) !== 'learner' && !(await former.executeTakeFirst())) throw notFound('learner')
   if ((roleIn(to) ?? 'learner') !== 'learner')
-    throw new HttpError(409, `They are on the staff of “${target}”, so they can have no grades there.`)
+    throw new HttpError(409, `This person is on the staff of “${target}”, so cannot have grades there.`)
   await refuseWhileSitting(db, user, [from, to])
 }
 
@@ -54,8 +54,7 @@ async function moveLearner(
   const here = await readLearnerState(school, db, from, user)
   await moveRecords(db, move)
   const notes = await moveMembership(db, move, target)
-  if (group !== null)
-    notes.unshift(`They leave the group “${group}”, and keep what it has handed in. So do the others.`)
+  if (group !== null) notes.unshift(`They leave the group “${group}”, and both they and the group keep its hand-ins.`)
   await moveMarks(db, move, here, await readLearnerState(other, db, to, user))
   const there = await readLearnerState(other, db, to, user)
 

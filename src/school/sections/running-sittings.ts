@@ -11,8 +11,8 @@ export async function refuseWhileSitting(db: Db, user: string, classIds: readonl
     .where('class_id', 'in', classIds)
     .where((is) => is('ending', 'is', null).or('submission_id', 'is', null))
   if (await running.executeTakeFirst())
-    throw new HttpError(409, 'They are sitting an exam. Move them once the sitting has ended.')
+    throw new HttpError(409, 'This learner is sitting an exam. Move them once the sitting has ended.')
   const defending = selectRunningDefences(db).where('user_id', '=', user).where('class_id', 'in', classIds)
   if (await defending.executeTakeFirst())
-    throw new HttpError(409, 'They are sitting a defence. Move them once it has ended.')
+    throw new HttpError(409, 'This learner is sitting a defence. Move them once it has ended.')
 }

@@ -40,7 +40,7 @@ export async function enqueueSubmission(
   if (waiting >= LIMITS.waiting)
     throw new HttpError(
       429,
-      `${waiting} of your submissions are waiting for a grade. Hand in again once one has it.`,
+      `${waiting} of your submissions are waiting for a grade. Hand in again once one is graded.`,
       10,
     )
   await db

@@ -20,7 +20,7 @@ export async function withDoubt(
   if (grade.isUngraded || graded.lesson.sitting) return grade
   if (needsProof(graded)) {
     const proof = proofs.get(graded) ?? (await prove())
-    if (proof.isTransient) return { ...ungraded('the machine could not try the lesson’s checks'), isTransient: true }
+    if (proof.isTransient) return { ...ungraded('the grader could not run the lesson’s checks'), isTransient: true }
     proofs.set(graded, proof)
     if (proof.failures.length > 0) return { ...grade, doubt: 'checks' }
   }

@@ -10,7 +10,7 @@ import { extraMinutesField, reasonField, timeField } from '../http/fields.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import { requireLearnerParam } from './path-params.ts'
 
-const DAYS = 'Give from 0 to 365 extra days.'
+const DAYS = 'Enter from 0 to 365 extra days.'
 
 function describe({ extraDays, extraMinutes, excusedUntil }: Accommodation): string {
   const sentences = [

@@ -61,7 +61,7 @@ export async function listAttentionItems(
             {
               kind: 'faulty-checks',
               lesson: id,
-              text: `The withheld checks of “${title}” may be wrong, so it gives no grades. ${failures[0]}`,
+              text: `The withheld checks of “${title}” may be wrong, so the lesson gets no grades. ${failures[0]}`,
             },
           ],
     ),
@@ -134,7 +134,7 @@ async function newsOf({ db, now }: School, classId: string): Promise<Attention[]
           kind: 'corrections',
           text: `An upgrade of Faultline has changed ${grades} or ${Number(count.grades) === 1 ? 'total' : 'totals'}.`,
         }
-      : { kind: 'course-changed', text: `A recent change of the course has affected ${lessons} and ${grades}.` }
+      : { kind: 'course-changed', text: `A recent change to the course has affected ${lessons} and ${grades}.` }
   })
 }
 

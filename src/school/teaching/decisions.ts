@@ -14,8 +14,8 @@ import { listQuestions } from '../marking/questions.ts'
 import { listLearnerWork } from './learner-work.ts'
 import { requireSyllabusEntryParam, requireLearnerParam } from './path-params.ts'
 
-const ATTEMPTS = 'Give from 0 to 1000 extra attempts.'
-const BONUS = 'Give from 0 to 1000 bonus points.'
+const ATTEMPTS = 'Enter from 0 to 1000 extra attempts.'
+const BONUS = 'Enter from 0 to 1000 bonus points.'
 
 /** What is left out stays as it is. With `follows`, it is refused if somebody has made another decision since. */
 const decisionSchema = z.object({
@@ -78,7 +78,7 @@ async function recordDecision(
   if (follows !== undefined && follows !== explained.facts.decision.revision)
     throw new HttpError(
       409,
-      'Somebody has just changed this. Nothing was saved: open it again to see what they decided.',
+      'Somebody has just changed this decision. Nothing was saved: reopen it to see their change.',
     )
   const present = decisionIn(explained)
   const next = { ...present, ...given } as Decision

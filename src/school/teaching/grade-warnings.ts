@@ -47,7 +47,7 @@ export async function listGradeWarnings(
       items.push({
         kind: 'overtaken',
         lesson,
-        text: `In “${title}”, points by hand keep ${plural(overtaken.length, 'learner')} below the result of a regrade.`,
+        text: `In “${title}”, overrides keep ${plural(overtaken.length, 'learner')} below the result of a regrade.`,
         learners: overtaken.slice(0, most).map(({ learner }) => toPerson(learner)),
       })
     const unmarked = graded.filter(
@@ -61,7 +61,7 @@ export async function listGradeWarnings(
       })
     const waitsForRelease = release === 'on-request' || (release === 'deadline' && due === null)
     if (unmarked === 0 && waitsForRelease && (due === null || hasPassedDeadline(due, school.now())))
-      items.push({ kind: 'held', lesson, text: `The results of “${title}” are held back, and in nobody’s total.` })
+      items.push({ kind: 'held', lesson, text: `The results of “${title}” are held back, so totals exclude them.` })
   }
   return [...items, ...listUnassigned(grades, school.now())]
 }
@@ -80,5 +80,5 @@ function listUnassigned({ lessons, rows }: ClassGrades, now: number): Attention[
   )
   if (unused.length === 0) return []
   const which = unused.length === 1 ? `“${unused[0]!.blank.title}” has` : `${unused.length} lessons have`
-  return [{ kind: 'no-deadline', text: `${which} neither a deadline nor any work, which counts as 0 in every total.` }]
+  return [{ kind: 'no-deadline', text: `${which} no deadline and no hand-ins. Missing work counts as 0 in totals.` }]
 }

@@ -114,7 +114,7 @@ async function refuseWiderAccess(db: Db, user: string, classId: string, caller: 
   const { is_owner } = await account.executeTakeFirstOrThrow()
   const roles = await db.selectFrom('members').select('role').where('user_id', '=', user).execute()
   if (is_owner || roles.some(({ role }) => role !== 'learner'))
-    throw new HttpError(409, 'This account also teaches, so nobody else can recover it. Invite them to make a new one.')
+    throw new HttpError(409, 'This is a staff account, so nobody else can recover it. Invite them to create a new one.')
   if (caller.isOwner) return
   // The work for a class stays with the account after it has left that class.
   for (const table of ['members', 'submissions', 'sittings', 'decisions', 'badges'] as const) {

@@ -12,7 +12,7 @@ import type { School } from '../school.ts'
 import { requireSyllabusEntryParam } from './path-params.ts'
 import { lockClass } from '../classes/roster.ts'
 
-const SHARES = 'A percentage is from 0 to 100.'
+const SHARES = 'A percentage must be from 0 to 100.'
 const share = z.number().check(z.minimum(0, SHARES), z.maximum(1, SHARES))
 const ATTEMPTS = 'Allow from 1 to 1000 attempts, or leave the field empty.'
 

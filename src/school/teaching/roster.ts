@@ -22,7 +22,7 @@ export async function refuseRenamingStaff(db: Db, caller: Caller, user: string):
   const teaches = db.selectFrom('members').select('role').where('user_id', '=', user).where('role', '!=', 'learner')
   const owns = db.selectFrom('users').select('id').where('id', '=', user).where('is_owner', '=', true)
   if (!caller.isOwner && ((await teaches.executeTakeFirst()) ?? (await owns.executeTakeFirst())))
-    throw new HttpError(403, 'This account also teaches, so only the school’s owner can rename it.')
+    throw new HttpError(403, 'This is a staff account, so only the school’s owner can rename it.')
 }
 
 /** A place that has not changed keeps its row, so that an undo does not collide with whoever has joined since. */

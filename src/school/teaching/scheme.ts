@@ -17,7 +17,7 @@ import { HttpError, route, type Call } from '../http/route.ts'
 import { TOTAL } from '../../contract/school-lti.ts'
 import { queueScores } from '../lti/score-queue.ts'
 
-const WEIGHT = `A weight is above 0, and at most ${MAX_WEIGHT}. For a lesson that does not count, choose practice.`
+const WEIGHT = `A weight must be above 0, and at most ${MAX_WEIGHT}. If a lesson should not count, choose Practice.`
 const DROPPED = `Drop from 0 to ${MAX_DROPPED} grades.`
 
 const changeSchema = z.object({
@@ -85,7 +85,7 @@ export async function recordScheme(
   }
   if (dropLowest !== undefined && dropLowest !== (await loadDropLowest({ ...school, db }, class_id))) {
     await db.updateTable('classes').set({ drop_lowest: dropLowest }).where('id', '=', class_id).execute()
-    events.push({ ...event, text: `Totals leave out each learner’s ${plural(dropLowest, 'lowest grade')}.` })
+    events.push({ ...event, text: `Totals drop each learner’s ${plural(dropLowest, 'lowest grade')}.` })
   }
   await recordEvents(db, school.now(), events)
   if (events.length > 0) await queueScores(school, db, { classId: class_id, lesson: TOTAL })

@@ -40,7 +40,7 @@ export interface Upgrade extends Pick<CourseChange, 'grades' | 'classes'> {
 }
 
 function explainGradeChange(before: LessonStanding, after: LessonStanding): string {
-  if (after.doubt !== '') return `It is in doubt, because ${DOUBTS[after.doubt].why}.`
+  if (after.doubt !== '') return `The grade is in doubt, because ${DOUBTS[after.doubt].why}.`
   const decided = ({ isOverridden, isExcused, due }: LessonStanding) => [isOverridden, isExcused, due]
   const hasSameRules = isDeepStrictEqual(decided(before), decided(after))
   if (hasSameRules && before.best !== after.best && after.attemptsAllowed !== null && after.points! < before.points!)
@@ -66,7 +66,7 @@ function explainTotalChange(
       'A lesson whose results are now held back is left out.',
     isIn('pending', ({ bonus }) => bonus > 0) && 'A bonus now waits until the work is graded.',
     isIn('practice', ({ isRetired }) => isRetired) && 'A lesson that was withdrawn from all totals stays out of them.',
-    isIn('dropped', () => true) && 'The grades that are left out are now those that cost the most.',
+    isIn('dropped', () => true) && 'The dropped grades are now those that lower the total most.',
   ]
   return causes.filter((cause) => cause !== false).join(' ')
 }

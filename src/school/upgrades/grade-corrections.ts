@@ -69,6 +69,6 @@ function causeOf({ handIns }: Facts, written: YamlDecision, before: Released, af
     before.daysLate === after.daysLate
   )
     return 'The same files had counted as two attempts.'
-  if (before.pointsMax !== after.pointsMax) return 'The lesson had several maxima.'
-  return 'A deadline includes its minute, and late days follow the clocks.'
+  if (before.pointsMax !== after.pointsMax) return 'The lesson’s maximum points were inconsistent.'
+  return 'A deadline now includes its whole minute, and late days allow for daylight saving time.'
 }

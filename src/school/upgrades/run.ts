@@ -48,7 +48,7 @@ async function upgradeFromFirstRelease(school: School, db: Db): Promise<string[]
 
   // Release 0.1 kept no syllabus, so a lesson that left the course then cannot be retired.
   const lost = [...(await countLessonUsage(db))].flatMap(([lesson, { submissions }]) => {
-    const text = `The course does not have it, so no gradebook shows its ${plural(submissions, 'submission')}.`
+    const text = `The course does not have this lesson, so no gradebook shows its ${plural(submissions, 'submission')}.`
     return submissions > 0 && !school.syllabus.has(lesson) ? [{ lesson, text }] : []
   })
   const events = classes.flatMap(({ id }) => lost.map((one): ClassEvent => ({ class_id: id, kind: 'course', ...one })))

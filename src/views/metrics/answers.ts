@@ -23,7 +23,7 @@ import type {
 import type { SeenRequest } from './seen-requests.ts'
 import { TrafficSeries } from './traffic-series.ts'
 
-const TOO_SHORT = 'This time range is too short to hold a value. Let the lab run, or zoom out on the time bar.'
+const TOO_SHORT = 'This time range is too short to contain a value. Let the lab run, or zoom out on the time bar.'
 
 /** Answers questions about the metrics of one run. It lives in a worker: an expression may take long. */
 export class Metrics {

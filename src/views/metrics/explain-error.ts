@@ -29,12 +29,12 @@ export const AGGREGATIONS = [
 const HELP: readonly [RegExp, (text: string) => string][] = [
   [
     /expected type range vector .* got instant vector/,
-    () => 'It needs a range vector: write a duration in brackets after the metric, such as [1m].',
+    () => 'The function needs a range vector: write a duration in brackets after the metric, such as [1m].',
   ],
   [/got range vector/, () => 'Remove the range in brackets, or wrap it in a function such as rate().'],
   [
     /"range vector" for range query/,
-    () => 'A graph needs one value for each moment: wrap it in a function such as rate(). The table shows it as it is.',
+    () => 'A graph cannot show a range vector: wrap it in a function such as rate(), or switch to the table.',
   ],
   [
     /ranges only allowed for vector selectors/,
@@ -61,12 +61,12 @@ const CLOSES: Record<string, string> = { '(': ')', '[': ']', '{': '}' }
 function openIn(text: string): string {
   const open: string[] = []
   const rest = text.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`/g, '')
-  if (/["'`]/.test(rest)) return 'A quote is still open.'
+  if (/["'`]/.test(rest)) return 'A closing quote is missing.'
   for (const one of rest) {
     if (CLOSES[one]) open.push(CLOSES[one])
     else if (one === open.at(-1)) open.pop()
   }
   return open.length === 0
     ? 'The expression is incomplete.'
-    : `A bracket is still open: add ${open.reverse().join('')} at the end.`
+    : `A closing bracket is missing: add ${open.reverse().join('')} at the end.`
 }

@@ -2,19 +2,19 @@ import { isKillByFault } from '../../contract/events.ts'
 import type { Happening, PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 import type { Cause } from '../../contract/grade.ts'
 import { describeEvent } from './describe.ts'
-import { durationText, whoText } from './units.ts'
+import { countText, durationText, whoText } from './units.ts'
 
 /** Describes a point of no return: what happened there, and what would have helped before. */
 export function pointOfNoReturnText(found: PointOfNoReturn): string {
-  if (found.outcome === 'passes') return 'It passed when it was run again, so there is no failure to trace.'
+  if (found.outcome === 'passes') return 'The check passed when it was rerun, so there is no failure to trace.'
   const { moment, isLast, isWhole, runs } = found
   if (moment === null) {
     if (!isWhole)
-      return `No other timing saved it in ${runs} runs. The search hit its limit before trying everything, but the cause is probably in the code, whatever the order of events.`
-    return `No other timing saves it, not even from the start: ${runs - 1 === 0 ? 'no two messages could have been swapped' : `all ${runs} runs failed`}. The cause is in the code, whatever the order of events.`
+      return `The check failed with every timing tried, in ${countText(runs, 'run')}. The search hit its limit before trying everything, but the cause is probably in the code, whatever the order of events.`
+    return `No other timing makes the check pass: ${runs - 1 === 0 ? 'no two messages could have been swapped' : `all ${runs} runs failed`}. The cause is in the code, whatever the order of events.`
   }
-  const last = isLast ? ' Nothing followed it: the run could be saved right up to the end.' : ''
-  const limit = isWhole ? '' : ' The search reached its limit, so there may be a later moment.'
+  const last = isLast ? ' Nothing happened after that, so the failure was avoidable until the very end.' : ''
+  const limit = isWhole ? '' : ' The search reached its limit, so the real point of no return may be later.'
   const isKill = found.crash !== undefined && isOfKill(moment)
   const then = found.crash !== undefined && !isKill && found.remedy === 'crash' ? ` In this run, ${found.crash}.` : ''
   return `At ${atText(moment)} ${isKill ? found.crash : happeningText(moment)}. ${remedyText(found, moment)}${then}${last}${limit}`
@@ -44,17 +44,17 @@ function remedyText({ remedy, other }: PointOfNoReturn, { t }: Happening): strin
   switch (remedy) {
     case 'message':
       return other === null
-        ? 'Until then, delaying it would have been enough.'
-        : `It came too early: ${durationText(other.t - t)} later, after ${other.message ? `${other.message.line} from ${whoText(other.message.from)}` : describeEvent(other.event)}, it would have done no harm.`
+        ? 'Delaying that message would have prevented the failure.'
+        : `That message arrived too early: ${durationText(other.t - t)} later, after ${other.message ? `${other.message.line} from ${whoText(other.message.from)}` : describeEvent(other.event)}, it would have done no harm.`
     case 'requests':
-      return 'Until then, sending requests one at a time would have been enough.'
+      return 'Until then, sending requests one at a time would have prevented the failure.'
     case 'order':
-      return 'Until then, holding some messages back would have helped.'
+      return 'Until then, delaying some messages would have prevented the failure.'
     case 'crash':
-      return `Until then a crash${other ? ` of ${other.event.process}` : ''} did no harm.`
+      return `Until then, a crash${other ? ` of ${other.event.process}` : ''} would have done no harm.`
     case 'chance':
       return 'Until then it was a matter of chance: with other random numbers the same faults did no harm.'
     default:
-      return 'Until then, ending the faults would have been enough; no other timing helped.'
+      return 'Until then, clearing the faults would have prevented the failure; no other timing helped.'
   }
 }

@@ -48,7 +48,7 @@ describe('the point of no return', () => {
       moment: { message: { from: 'orders', to: 'store', line: 'PUT /published' } },
     })
     expect(pointOfNoReturnText(found)).toBe(
-      'At 1.002 s store received PUT /published from orders. It came too early: 498 ms later, after GET /unpublished from orders, it would have done no harm.',
+      'At 1.002 s store received PUT /published from orders. That message arrived too early: 498 ms later, after GET /unpublished from orders, it would have done no harm.',
     )
   })
 
@@ -66,14 +66,14 @@ describe('the point of no return', () => {
     })
     expect(found).toMatchObject({ outcome: 'never', moment: null, isWhole: true })
     expect(pointOfNoReturnText(found)).toMatch(
-      /^No other timing saves it, not even from the start: .* The cause is in the code, whatever the order of events\.$/,
+      /^No other timing makes the check pass: .* The cause is in the code, whatever the order of events\.$/,
     )
   })
 
   it('[E9] says so if the run does not fail again', async () => {
     const found = await bisect(await lostEvent(), { sound: true })
     expect(found).toMatchObject({ outcome: 'passes', runs: 1 })
-    expect(pointOfNoReturnText(found)).toContain('It passed when it was run again')
+    expect(pointOfNoReturnText(found)).toContain('The check passed when it was rerun')
   })
 
   it('[E9] keeps to its limits, and says that they ended it', async () => {

@@ -51,7 +51,7 @@ export function fakeLab(
       return name
     },
     async clear(id) {
-      if (!armed.delete(id)) throw new ActivityFailed(`no fault "${id}" has been armed`)
+      if (!armed.delete(id)) throw new ActivityFailed(`no fault "${id}" has been injected`)
       await note(`clear ${id}`)
     },
     crash: (service) => note(`crash ${service}`),

@@ -11,22 +11,22 @@ const call = (func: string, given: string): string =>
 describe('an experiment file', () => {
   it.each([
     ['broken YAML', 'title: "x\n', 'e.yaml:1', 'not valid YAML'],
-    ['a list', '- a\n', 'e.yaml:1', 'an experiment is a map'],
+    ['a list', '- a\n', 'e.yaml:1', 'an experiment must be a map'],
     ['no title', 'method: []\n', 'e.yaml:1', '`title` is missing'],
     ['no method', 'title: t\n', 'e.yaml:1', '`method` is missing'],
     [
       'a hypothesis without tolerance',
       'title: t\nsteady-state-hypothesis:\n  title: h\n  probes:\n    - type: probe\n      name: p\n      provider: {type: http, url: "http://orders:8001/"}\n',
       'e.yaml:5',
-      'a tolerance is needed',
+      'this probe needs a `tolerance`: its expected result',
     ],
     [
       'a kind of activity that is none',
       method('  - type: probes\n    name: a\n    provider: {type: http, url: "http://a/"}\n'),
       'e.yaml:3',
-      'an activity is a probe or an action, not "probes"',
+      'an activity must be a probe or an action, not "probes"',
     ],
-    ['no provider', method('  - type: action\n    name: a\n'), 'e.yaml:3', 'a provider is of type http or python'],
+    ['no provider', method('  - type: action\n    name: a\n'), 'e.yaml:3', "a provider's type must be http or python"],
     [
       'a process',
       method('  - type: action\n    name: a\n    provider: {type: process, path: rm}\n'),
@@ -85,7 +85,7 @@ describe('an experiment file', () => {
         '  - type: action\n    name: a\n    pauses: {after: long}\n    provider: {type: http, url: "http://orders:8001/"}\n',
       ),
       'e.yaml:5',
-      'a pause is a number of seconds',
+      'a pause must be a number of seconds',
     ],
     [
       'a pause beyond the run',
@@ -93,7 +93,7 @@ describe('an experiment file', () => {
         '  - type: action\n    name: a\n    pauses: {after: 1e9}\n    provider: {type: http, url: "http://orders:8001/"}\n',
       ),
       'e.yaml:5',
-      'a pause is a number of seconds from 0 to 86400',
+      'a pause must be a number of seconds from 0 to 86400',
     ],
     [
       'a pause that is no map',

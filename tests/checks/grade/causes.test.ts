@@ -165,7 +165,7 @@ async def task():
       ['/thread', '/loop', '/await', '/blocks', '/task'],
     )
     expect(said[0]![0]).toBe(
-      'orders never finished, and was ended in the loop at orders/main.py:12. Does this loop ever end?',
+      'orders never finished, and was stopped in the loop at orders/main.py:12. Does this loop ever end?',
     )
     expect(said[1]![0]).toContain('in the loop at orders/main.py:16.')
     const advice = [0, 1].map((i) => logs.get(`checks/test_it.py::test_${i}@1`)!.find(({ kind }) => kind === 'problem'))
@@ -207,7 +207,7 @@ def typed() -> dict:
       'Hint: Read the lesson.',
     ])
     expect(said[3]![1]).toBe('For `GET /order?count=1`, `order` ended at orders/main.py:13 without a `return`.')
-    expect(said[4]![0]).toMatch(/^`typed` ended at orders\/main.py:17 without a `return`, and `None` does not fit/)
+    expect(said[4]![0]).toMatch(/^`typed` ended at orders\/main.py:17 without a `return`, and `None` does not match/)
   })
 
   it('[G44] is a wrong port, host or path, or a missing commit', async () => {
@@ -334,7 +334,7 @@ async def start(): TASKS.append(asyncio.create_task(work()))
       /^orders\/main.py:12 calls `get\(\)` without `await`/,
     )
     expect((await graded(worker('{}'), ['/prices/cup'])).said[0]![0]).toBe(
-      "orders raised an exception at orders/main.py:14, which ended its task: `AttributeError: 'dict' object has no attribute 'mail'`. Then orders/main.py:16 raised `ValueError`, which hid it.",
+      "orders raised an exception at orders/main.py:14, which ended its task: `AttributeError: 'dict' object has no attribute 'mail'`. Then orders/main.py:16 raised `ValueError`, which hid the first exception.",
     )
   })
 
@@ -358,11 +358,11 @@ def both(): return httpx2.get("http://stock:8002/prices/tea").price
     )
     expect(said.map(([first]) => first)).toEqual([
       expect.stringContaining(
-        'although orders/main.py:12 declares it. Is `router` the app that runs, or included in it?',
+        'although orders/main.py:12 declares it. Is `router` the running app, or one of its routers?',
       ),
       "orders raised an exception at orders/main.py:9: `KeyError: 'tea'`",
       expect.stringMatching(
-        /^orders could not log the entry of orders\/main.py:20: `TypeError: Formatter.format\(\) missing/,
+        /^orders could not write the log entry at orders\/main.py:20: `TypeError: Formatter.format\(\) missing/,
       ),
       expect.stringContaining("no attribute 'price'`. At orders/main.py:22, orders sent"),
     ])
@@ -404,7 +404,7 @@ async def start():
       'The start-up of orders never got past orders/main.py:14. The last line to run was orders/main.py:11.',
     )
     expect((await graded('del app\n', ['/'])).said[0]![0]).toMatch(
-      /^orders did not start: it ended with code \d, after it printed: Error loading ASGI app. Attribute "app" not found/,
+      /^orders did not start: it exited with code \d, after printing: Error loading ASGI app. Attribute "app" not found/,
     )
   })
 

@@ -51,7 +51,8 @@ def test_b(lab): pass
       expect(result).toMatchObject({
         outcome: 'failed',
         hint: '',
-        message: "orders did not start: it ended with code 1: NameError: name 'nope' is not defined (orders/main.py:3)",
+        message:
+          "orders did not start: it exited with code 1: NameError: name 'nope' is not defined (orders/main.py:3)",
       })
       expect(result.explanation).toContain('The last lines of its log:')
       expect(result.explanation).toContain("NameError: name 'nope' is not defined")

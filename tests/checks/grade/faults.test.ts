@@ -270,7 +270,7 @@ def test_more_mistakes(lab):
     expect(graded.of('test_mistakes').message.split(' | ')).toEqual([
       "the fault 'latency': latency: must be a number of milliseconds from 0 to 1,000,000,000",
       "the fault 'slicer': size_variation: must be less than average_size",
-      "the fault 'crash': at: is missing: nth and side are about an event",
+      "the fault 'crash': at: is missing: nth and side need an event to refer to",
       "the fault 'hang': value: is required by the modes fixed (a number of processes) and percent, and only by them",
       "the fault 'slow': delay: is missing: give the delay of each step, or the factor by which the processor is slower",
     ])
@@ -278,7 +278,7 @@ def test_more_mistakes(lab):
       'fault "hang-1": "from: orders" means nothing to hang: "to" names the process that it is in',
       "the fault 'dns': names: must be a list of names, such as [payments]",
       expect.stringMatching(/^the fault 'crash': at: must be one of step, file, process.ready/) as string,
-      "the fault 'bandwidth': rate: must be a number of KB a second from 0.001 to 1,000,000",
+      "the fault 'bandwidth': rate: must be a number of KB per second from 0.001 to 1,000,000",
       'fault "full_queue-2": full_queue happens in a broker, and "to: payments" names none; the lab has cache',
     ])
   })

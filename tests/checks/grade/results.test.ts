@@ -11,7 +11,7 @@ describe('results', () => {
       'checks/conftest.py': 'import pytest\n\ndef pytest_sessionstart():\n    pytest.exit("gave up", returncode=1)\n',
       'checks/test_one.py': 'def test_one(lab):\n    pass\n',
     })
-    expect(graded.error).toMatch(/pytest ended with code 1.*gave up/s)
+    expect(graded.error).toMatch(/pytest exited with code 1.*gave up/s)
   })
 
   it('reads every marker, and runs each check on its seeds', async () => {

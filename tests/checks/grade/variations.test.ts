@@ -69,18 +69,18 @@ describe('[G53] variations', () => {
     expect(await messageOf(MAIN.replace(right, wrong), ending)).toContain(message)
   })
 
-  it('find a mistake that needs two troubles in a row', async () => {
+  it('find a mistake that needs two faults in a row', async () => {
     const main = MAIN.replace('notes.get(name)', 'None if "a" in notes and "b" in notes else notes.get(name)')
-    const troubles = ['a', 'b'].map(
+    const faults = ['a', 'b'].map(
       (name) => `def ${name}(lab): yield lab.put(f"{NOTES}/${name}", {}), lab.get(f"{NOTES}/a")
     traffic.trouble("${name} happened", ${name})
     `,
     )
-    expect(await messageOf(main, `${troubles.join('')}traffic.run()`)).toBe('')
-    expect(await messageOf(main, `${troubles.join('')}traffic.run(in_a_row=True)`)).toMatch(/a happened.*b happened/)
+    expect(await messageOf(main, `${faults.join('')}traffic.run()`)).toBe('')
+    expect(await messageOf(main, `${faults.join('')}traffic.run(in_a_row=True)`)).toMatch(/a happened.*b happened/)
   })
 
-  it('find a mistake that needs a crowd during a trouble', async () => {
+  it('find a mistake that needs a crowd during a fault', async () => {
     const main = MAIN.replace('notes.get(name)', '0 if "a" in notes and len(notes) > 5 else notes.get(name)')
     const ending = (isDuring: string): string => `def a(lab): yield lab.put(f"{NOTES}/a", {})
     traffic.trouble("a happened", a); traffic.crowd(5, [put], during_faults=${isDuring}); traffic.run()`

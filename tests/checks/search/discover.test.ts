@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
+import { findWhatBreaks, tryAgain } from '../../../src/checks/rules/search.ts'
 import type { Injected } from '../../../src/checks/scenario/schedule.ts'
 import { getResponseBody, extractSentRequests, getResponseStatus } from '../../../src/checks/scenario/sent-requests.ts'
 import { getWriteMarker } from '../../../src/checks/scenario/workload.ts'
+import { isHopeless } from '../../../src/contract/reach.ts'
+import type { SwarmNews } from '../../../src/contract/swarm.ts'
+import type { Reach } from '../../../src/contract/workload.ts'
 import { MS } from '../../../src/lib/time.ts'
+import { lab, service } from '../../kernel/fake-process.ts'
 import { collection, describing, discover, taking, type Handler } from './fake-api.ts'
 
 const TEXT = { type: 'string' }
@@ -77,7 +82,7 @@ describe('[E20] a workload', () => {
       endpoint: 'POST http://api:8000/wallet',
       result: 'once',
       status: 201,
-      detail: 'sent again, it got 409',
+      detail: 'when sent again, it got 409',
     })
   })
 
@@ -160,7 +165,7 @@ describe('[E22] a workload signs in', () => {
     const { lines, notes } = await discover({ api })
     expect(lines.slice(0, 3)).toEqual(REACHED)
     expect(lines).toContain('skipped 0 POST api/logout')
-    expect(notes).toEqual(['The requests are signed in as a new user.'])
+    expect(notes).toEqual(['The search signs in as a new user.'])
   })
 
   it('if the description requires none of the fields', async () => {
@@ -176,13 +181,13 @@ describe('[E22] a workload signs in', () => {
     const environment = { FIRST_SUPERUSER: 'root', FIRST_SUPERUSER_PASSWORD: 'sesame' }
     const { lines, notes } = await discover({ api: bearer }, { service: { environment } })
     expect(lines.slice(0, 3)).toEqual(REACHED)
-    expect(notes).toEqual(['The requests are signed in as the user in FIRST_SUPERUSER.'])
+    expect(notes).toEqual(['The search signs in as the user in FIRST_SUPERUSER.'])
   })
 
   it("as the API's only user", async () => {
     const environment = { API_USERNAME: 'root', API_PASSWORD: 'sesame' }
     const { notes } = await discover({ api: bearer }, { service: { environment } })
-    expect(notes).toEqual(['The requests are signed in as the user in API_USERNAME.'])
+    expect(notes).toEqual(['The search signs in as the user in API_USERNAME.'])
   })
 
   it('with a given header instead', async () => {
@@ -228,6 +233,35 @@ it('[E21] a search fails if no request succeeds without faults', async () => {
     },
   ])
   expect((await swarm.run(1)).broken[0]).toEqual(broken[0])
+})
+
+it.each([true, false])('[E21] that no request succeeds is a finding until one does (rules: %s)', async (general) => {
+  const open = async (handler: Handler) => {
+    const api = describing({ '/a': { get: {} }, '/b': { get: {} } }, handler)
+    const { swarm, scenario } = await discover({ api }, { scenario: { general, unhandled: false } })
+    const news: SwarmNews[] = []
+    const project = { files: {}, lab: lab(service('api')) }
+    return { news, swarm, scenario, project, realNow: () => 0, tell: (one: SwarmNews) => void news.push(one) }
+  }
+  const broken = await open(() => [500, {}])
+  await findWhatBreaks({ firstSeed: 1, runs: 1, ms: 1000, known: [] }, broken)
+  const findings = broken.news.flatMap((one) => (one.kind === 'found' ? [one.finding] : []))
+  expect(findings).toMatchObject([{ title: expect.stringMatching(/^No request succeeds.* got 500/), drawn: [] }])
+  await tryAgain(findings[0]!, broken)
+  expect(broken.news.at(-1)!.kind).toBe('failed-again')
+  const fixed = await open(({ line }) => [line === 'GET /b' ? 200 : 404, {}])
+  await tryAgain(findings[0]!, fixed)
+  expect(fixed.news.at(-1)!.kind).toBe('passed')
+})
+
+it.each<[Reach['result'][], boolean]>([
+  [['failed', 'skipped'], true],
+  [['failed', 'once'], true],
+  [['failed', 'reached'], false],
+  [['once', 'skipped'], false],
+  [[], false],
+])('[E21] with endpoints that are %j, every run fails: %s', (results, expected) => {
+  expect(isHopeless(results.map((result) => ({ endpoint: '', result, status: 0, detail: '' })))).toBe(expected)
 })
 
 it.each([

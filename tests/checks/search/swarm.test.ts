@@ -42,7 +42,7 @@ describe('a swarm', () => {
     expect(broken[0]).toMatchObject({
       rule: 'ended',
       subject: 'front',
-      message: 'front ended with code 3: lost its connection',
+      message: 'front exited with code 3: lost its connection',
     })
   })
 

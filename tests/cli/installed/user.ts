@@ -73,7 +73,7 @@ export const handlers = [http.get('http://outside.example/', async () => { await
       'index.html',
       'sandbox/pieces/site/common.bin.gz',
       'sandbox/worker.js',
-      'editor/sources.zip',
+      'editor/sources.zip.gz',
     ]),
   )
 

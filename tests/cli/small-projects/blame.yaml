@@ -17,7 +17,7 @@ projects:
       main.py: "import aiohttp\nprint(1)"
     command: [doctor, ., --no-start]
     prints:
-      - 'PostgreSQL 19, whatever the tag: `db`\.\n  Simulated, whatever the tag: `cache`\.\n  Without compiled code.*: `aiohttp`\.'
+      - 'PostgreSQL 19, regardless of the image tag: `db`\.\n  Simulated, regardless of the image tag: `cache`\.\n  Without compiled code.*: `aiohttp`\.'
       - 'without PYTHONUNBUFFERED: `app`'
       - No blockers or differences
   a job has none of the project's packages:
@@ -70,10 +70,10 @@ projects:
       - '`skipped` ended with code 1.*\n +A lab skips watchfiles\. This is a limit of the lab'
       - '`own` ended with code 1.*\n.*If it fails with Docker too'
       - '`server` ended with code 1.*\n +This is a limit of the lab'
-      - '`script` ended with code 127.*\n +Unless a RUN line makes that file, the fault is in the project'
+      - '`script` ended with code 127.*\n +Unless a RUN line creates that file, the bug is in the project'
       - '`typo` ended with code 1.*\n.*If it fails with Docker too'
   a package that comes with one that the lab leaves out:
     files: {requirements.txt: pandas, main.py: import pytz}
     command: [doctor, ., --for, 3s]
     code: 1
-    prints: ['It may come with `pandas`, .* probably a limit of the lab\. Add its package']
+    prints: ['The module may be installed by `pandas`, .* probably a limit of the lab\. Add its package']

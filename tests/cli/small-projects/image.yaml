@@ -35,7 +35,7 @@ projects:
         [tool.poetry.group.dev.dependencies]
         requests = "*"
       main.py: "if __name__ == '__main__':\n    import requests"
-    findings: ['^blocker main.py:2: This line needs requests.*pyproject.toml names it']
+    findings: ['^blocker main.py:2: This line needs requests.*pyproject.toml lists it']
   the same if the group is installed:
     files:
       Dockerfile: "FROM python:3.14\nCOPY . .\nRUN poetry install\nCMD python main.py"
@@ -130,8 +130,8 @@ projects:
       a/requirements.txt: pyzmq
       b/requirements.txt: pyzmq
     findings:
-      - '^difference a/requirements.txt:1: pyzmq .* The same goes for b/requirements.txt:1\.'
-      - '`a` runs one worker in a lab, not 4.* The same goes for `b`\.'
+      - '^difference a/requirements.txt:1: pyzmq .* The same applies to b/requirements.txt:1\.'
+      - '`a` runs one worker in a lab, not 4.* The same applies to `b`\.'
   migrations that only a comment mentions:
     files:
       compose.yaml: 'services: {web: {build: .}, db: {image: "postgres:17", environment: {POSTGRES_PASSWORD: x}}}'

@@ -123,7 +123,7 @@ projects:
     code: 1
     prints:
       - '`queues` has not finished: a lab has no `rabbitmqadmin`.*aio-pika.*\n +This is a limit of the lab'
-      - "`api` ended with code 7.*\\n +A lab does not have RabbitMQ's management API"
+      - "`api` ended with code 7.*\\n +The lab does not support RabbitMQ's management API"
       - 'compose.yaml:5: a lab has no `promtool`'
       - '`rules` ended with code 127.*\n +If prom/prometheus has that command, this is a limit of the lab'
       - '`old` ended with code 2: .*no option --zookeeper.*\n +This is a limit of the lab'

@@ -108,7 +108,7 @@ projects:
     code: 1
     prints:
       - '`tool` ended with code 127.*\n +This is a limit of the lab'
-      - '`online` ended with code 1.*\n +It has tried to reach `rates.example.com`, and a lab has no internet'
+      - '`online` ended with code 1.*\n +It tried to reach `rates.example.com`, but a lab has no internet'
       - '`broken` ended with code 1.*\n.*If it fails with Docker too'
   advises the project's own migrations in a search:
     files:

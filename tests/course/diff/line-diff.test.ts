@@ -14,5 +14,5 @@ it('leaves out the lines that are far from a change', () => {
 })
 
 it('says so if only the line endings differ', () => {
-  expect(listChanges('a\nb\n', 'a\r\nb')).toMatchObject([{ sign: '⋯', text: 'No line differs.' }])
+  expect(listChanges('a\nb\n', 'a\r\nb')).toMatchObject([{ sign: '⋯', text: 'No lines differ.' }])
 })

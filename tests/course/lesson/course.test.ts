@@ -104,8 +104,8 @@ describe('[D8] the parts of a course.yaml', () => {
     [inMine('faultline/timeout'), 5, /no lesson faultline\/timeout Did you mean faultline\/timeouts\?/],
     [inMine('retries'), 5, /no lesson retries Did you mean faultline\/retries\?/],
     [inMine('01-hello'), 5, /listed twice, here and on line 4 .*Keep one/],
-    [inMine('{lesson: faultline/retries, titel: X}'), 5, /`titel` is not a key here Did you mean `title`/],
-    [inMine('7'), 5, /not a value that fits here Its lessons, in order/],
+    [inMine('{lesson: faultline/retries, titel: X}'), 5, /`titel` is not a valid key here Did you mean `title`/],
+    [inMine('7'), 5, /this value is not valid here Its lessons, in order/],
     [`${inMine('faultline/retries')}\n- faultline/resilience`, 6, /listed twice.*add `without: \[retries\]`/],
     ['- mine\n- faultline/resiliance', 3, /no part .* Did you mean faultline\/resilience\?/],
     ['- mine\n- faultline/timeouts', 3, /is a lesson, not a part/],
@@ -114,8 +114,8 @@ describe('[D8] the parts of a course.yaml', () => {
     ['- part: mine\n  lessons: [hello]\n  without: [hello]', 4, /both `lessons` and `without`/],
     ['- mine\n- lessons: [faultline/retries]', 3, /does not say which part/],
     ['- mine\n- {title: 週, lessons: [faultline/retries]}', 3, /needs an id/],
-    ['- faultline/models', 1, /01-mine\/01-hello is in none of the parts Add 01-mine to `parts`.*drafts/],
-    ['- part: mine\n  lessons: [faultline/retries]', 2, /in none of the parts Add 01-mine\/01-hello to the `lessons`/],
+    ['- faultline/models', 1, /01-mine\/01-hello is not in any part Add 01-mine to `parts`.*drafts/],
+    ['- part: mine\n  lessons: [faultline/retries]', 2, /is not in any part Add 01-mine\/01-hello to the `lessons`/],
     ['- mine\nedition: "2"', 3, /this must be a number, without quotes/],
     ['- mine\nedition: 1.5', 3, /this must be a whole number/],
     ['- mine\ndrafts: hello', 3, /this must be a list, not text/],
@@ -313,6 +313,19 @@ describe('[D27] a short course', () => {
     expect(problems).toMatchObject([{ line, message, help: expect.stringContaining(help) }])
     expect(fatal).toEqual([])
   })
+})
+
+it('[D31] [A26] a course marks the lessons of its on-call path, and gives each its skills', async () => {
+  const files = { ...MINE, ...own('01-mine/02-more') }
+  const lessons = await loadLessons(courseOf('onCall: [more]\nskills: {HTTP: [mine], Kafka: [more]}', files))
+  expect(lessons.map(({ lesson, problems }) => [lesson.isOnCall, lesson.skills, ...problems])).toEqual([
+    [undefined, ['HTTP']],
+    [true, ['HTTP', 'Kafka']],
+  ])
+  expect(readCourse(courseOf('onCall: [gone]\nskills:\n  Kafka: [lost]', files)).problems).toMatchObject([
+    { line: 1, message: 'the course has no part or lesson gone' },
+    { line: 3, message: 'the course has no part or lesson lost' },
+  ])
 })
 
 describe('[D24] the second half of a split lesson', () => {

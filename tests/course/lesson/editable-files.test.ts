@@ -61,7 +61,7 @@ it('[G80] services that mount their code are told apart by their volumes', async
 it.each([
   ['locked: [greeter/clint.py]', /does not get Did you mean greeter.client.py/],
   ['locked: [greeter/main.py]', /the solution changes/],
-  ['editable: solution\nlocked: [greeter/client.py]', /locked already/],
+  ['editable: solution\nlocked: [greeter/client.py]', /already locked/],
 ])('[G80] “%s” is refused', async (keys, why) => {
   expect((await read(keys)).fatal.map(({ message, help }) => `${message} ${help}`)).toEqual([
     expect.stringMatching(why),

@@ -53,7 +53,7 @@ it('[K2] a mistake in the glossary is told with its line', () => {
   expect(problems).toMatchObject([{ file: 'glossary.yaml', line: 5, key: 'terms.1.meens' }])
   problems.length = 0
   readGlossary('terms:\n  - term: seed\n    means: A number.\n  - term: Seed\n    means: Twice.\n', problems)
-  expect(problems).toMatchObject([{ file: 'glossary.yaml', line: 4, message: '"seed" is explained twice' }])
+  expect(problems).toMatchObject([{ file: 'glossary.yaml', line: 4, message: '"seed" is defined twice' }])
 })
 
 it('[K3] search reads a text as a reader does', () => {

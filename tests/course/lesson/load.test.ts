@@ -101,7 +101,7 @@ describe('loading from disk', () => {
         file: '../../course.yaml',
         line: 2,
         key: 'reports',
-        message: expect.stringContaining('neither an e-mail address'),
+        message: expect.stringContaining('must be an email address'),
         help: expect.stringContaining('course@example.com'),
       },
     ])

@@ -16,13 +16,13 @@ describe('[D4] images', () => {
     )
   })
   it.each([
-    ['![](<images/a map.png>)', 'has no text'],
+    ['![](<images/a map.png>)', 'has no alt text'],
     ['![A](images/map.png)', 'there is no image images/map.png'],
     ['![A](https://example.com/a.png)', 'there is no image https:'],
   ])('%s is told', (body, message) => expect(only(withDot(body)).message).toContain(message))
   it('a file that is none is told', () => {
     expect(only(parse(lessonFiles({ 'a.png': 'text' }, { body: '![A](a.png)\n' }))).message).toContain(
-      'a.png is no image',
+      'a.png is not in a supported image format',
     )
   })
 })

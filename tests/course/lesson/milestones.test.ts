@@ -102,7 +102,7 @@ describe('[D16] a milestone', () => {
     [{ '3/lesson.md': text('continues: ../2') }, 'lesson.md', 8, 'this is not the folder of a lesson'],
     [{ '1/lesson.md': text('') }, 'lesson.md', 8, 'part/1 is not a milestone'],
     [{ '1/lesson.md': text('continues: part/3') }, 'lesson.md', 8, 'part/1 continues part/3'],
-    [{ '2/lesson.md': text('minuts: 5') }, 'lesson.md', 8, 'the frontmatter of part/2 has a mistake'],
+    [{ '2/lesson.md': text('minuts: 5') }, 'lesson.md', 8, 'the frontmatter of part/2 has an error'],
   ])('says why it cannot find what it continues: %#', async (change, file, line, message) => {
     expect((await third(change)).fatal[0]).toMatchObject({ file, line, message: expect.stringContaining(message) })
   })

@@ -166,13 +166,13 @@ describe('parts that do not fit together', () => {
       'a mutant with a misspelt key',
       { 'mutants/wrong/mutant.yaml': 'fails: [test_one]\nhnt: x\nhint: y\n' },
       'mutants/wrong/mutant.yaml',
-      '`hnt` is not a key here',
+      '`hnt` is not a valid key here',
     ],
     [
       'a mutant whose hint is no text',
       { 'mutants/wrong/mutant.yaml': 'fails: [test_one]\nhint: 503\n' },
       'mutants/wrong/mutant.yaml',
-      'a text is expected, and YAML reads this as a number: put it in quotes',
+      'text is expected, but YAML reads this as a number: put it in quotes',
     ],
     ['a mutant without mutant.yaml', { 'mutants/b/orders/main.py': 'x' }, 'mutants/b/mutant.yaml', 'no mutant.yaml'],
     [

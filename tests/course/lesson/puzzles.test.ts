@@ -48,7 +48,7 @@ it('[RV9] a puzzle has moves, a solution in which a repeated fault is cleared, a
 
 it.each<[string, string, number, string]>([
   ['create-an-order', 'nothing', 11, 'there is no request nothing'],
-  ['inject: slow-payments', 'clear: faults', 12, 'needs no move that clears'],
+  ['inject: slow-payments', 'clear: faults', 12, 'a move cannot clear faults'],
   ['Order, Slow down]', 'Pay]', 13, 'there is no move Pay'],
   ['line: solution', 'line: other', 17, '0 lines of the changed code begin with "other"'],
   ['from: top', 'from: bottom', 17, 'would not see this line'],

@@ -54,7 +54,7 @@ describe('[D2] a question', () => {
   it.each([
     ['::: question Which?\nNone.\n:::\n', 1, 'has no answers'],
     ['::: question Which?\n- [ ] One\n\n  No.\n- [ ] Two\n\n  No.\n:::\n', 1, 'has no right answer'],
-    ['::: question Which?\n- [x] One\n\n  Yes.\n- [ ] Two\n:::\n', 5, 'nothing explains the answer "Two"'],
+    ['::: question Which?\n- [x] One\n\n  Yes.\n- [ ] Two\n:::\n', 5, 'the answer "Two" has no explanation'],
   ])('%j is told with its line', (body, line, message) =>
     expect(only(withBody(body))).toMatchObject({ line: BEFORE + line, message: expect.stringContaining(message) }),
   )
@@ -105,8 +105,8 @@ describe('[D3] a prediction', () => {
     [PREDICT.replace('request: create-an-order\n', ''), 1, 'sends no request'],
     [PREDICT.replace('create-an-order', 'create-order'), 3, 'there is no request create-order'],
     [PREDICT.replace('slow-payments', 'slow-payments twice'), 2, 'there is no fault slow-payments twice'],
-    [PREDICT.replace('  when: gets 500\n', ''), 8, 'nothing says when "500" is right'],
-    [PREDICT.replace('gets 500', 'gets 99'), 9, '`gets 99` says nothing about a request'],
+    [PREDICT.replace('  when: gets 500\n', ''), 8, 'the answer "500" has no `when:` condition'],
+    [PREDICT.replace('gets 500', 'gets 99'), 9, '`gets 99` is not a valid condition for a request'],
   ])('%j is told with its line', (body, line, message) => {
     const { problems } = withBody(body)
     expect(problems[0]).toMatchObject({ line: BEFORE + line, message: expect.stringContaining(message) })

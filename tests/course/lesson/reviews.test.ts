@@ -42,10 +42,16 @@ it.each<[string, Record<string, string>, string, number, string]>([
   [withProof('wait: 1', 'send: nothing'), {}, 'review.yaml', 8, 'there is no request nothing'],
   [withProof('inject: fire'), {}, 'review.yaml', 7, 'there is no fault fire'],
   [withProof('restart: nobody'), {}, 'review.yaml', 7, 'there is no service nobody'],
-  [withProof('{wait: 1, times: 2}'), {}, 'review.yaml', 7, 'exactly one thing'],
+  [withProof('{wait: 1, times: 2}'), {}, 'review.yaml', 7, 'exactly one action'],
   [withProof('wait: 1').replace('= 2', '= 3'), {}, 'review.yaml', 5, 'the change has no line'],
-  [HEAD, { 'reviews/tidy/change.diff': DIFF.replace('= 1', '= 0') }, 'change.diff', 3, 'does not fit the solution'],
-  [HEAD, { 'reviews/tidy/notes.md': '' }, 'notes.md', 1, 'nothing reads this file'],
+  [
+    HEAD,
+    { 'reviews/tidy/change.diff': DIFF.replace('= 1', '= 0') },
+    'change.diff',
+    3,
+    'does not apply to the solution',
+  ],
+  [HEAD, { 'reviews/tidy/notes.md': '' }, 'notes.md', 1, 'a review does not use this file'],
 ])('[RV1] mistake %# is reported with its line, and does not prevent grading', (yaml, more, file, line, message) => {
   const loaded = review(yaml, more)
   expect(only(loaded)).toMatchObject({ file: `reviews/tidy/${file}`, line, message: expect.stringContaining(message) })

@@ -59,8 +59,8 @@ describe('a saved fault of a lesson', () => {
       'faults.0.spec.size_variation',
       'must be less than average_size',
     ],
-    ['type: bandwidth, rate: 0', 'faults.0.spec.rate', 'must be a number of KB a second from 0.001 to 1,000,000'],
-    ['type: crash, nth: 2', 'faults.0.spec.at', 'is missing: nth and side are about an event'],
+    ['type: bandwidth, rate: 0', 'faults.0.spec.rate', 'must be a number of KB per second from 0.001 to 1,000,000'],
+    ['type: crash, nth: 2', 'faults.0.spec.at', 'is missing: nth and side need an event to refer to'],
     ['type: dns, names: payments', 'faults.0.spec.names', 'must be a list of names'],
   ])('%s is told at its key', (spec, key, says) => {
     const { problems } = withFront(FRONT.replace(SAVED, spec))

@@ -88,9 +88,9 @@ describe('[D1] an exercise names what it waits for', () => {
 
   it.each([
     ['fault slow-payment is active', 'there is no fault slow-payment', 'Did you mean `slow-payments`?'],
-    ['fault slow-payments explodes', '`explodes` says nothing about a fault', 'is cleared'],
-    ['request create-an-order gets 700', '`gets 700` says nothing about a request', 'within 1s'],
-    ['request create-an-order gets 200 within 3 apples', 'says nothing about a request', 'within 1s'],
+    ['fault slow-payments explodes', '`explodes` is not a valid condition for a fault', 'is cleared'],
+    ['request create-an-order gets 700', '`gets 700` is not a valid condition for a request', 'within 1s'],
+    ['request create-an-order gets 200 within 3 apples', 'is not a valid condition for a request', 'within 1s'],
     ['service order crashes', 'there is no service order', '`orders`'],
     ['requst create-an-order', 'is not a condition', 'Did you mean `request`?'],
     ['check test_three passes', 'there is no check test_three', '`test_one` and `test_two`'],

@@ -23,12 +23,12 @@ const htmlOf = ({ lesson }: Awaited<ReturnType<typeof read>>) => lesson.prose.ma
 describe('[AU1] limits', () => {
   it.each<[Files, string, string]>([
     [Object.fromEntries(Array.from({ length: 500 }, (_, i) => [`start/${i}.py`, ''])), 'lesson.md', '506 files'],
-    [{ 'lesson.md': 'x'.repeat(100_001) }, 'lesson.md', 'has 101 kB, and may have 100 kB'],
-    [{ 'images/a.png': { base64: 'AAAA'.repeat(400_000) } }, 'images/a.png', 'has 1.2 MB, and may have 1 MB'],
-    [{ 'start/data.csv': 'x'.repeat(5_000_000) }, 'start/data.csv', 'may have 5 MB'],
-    [{ '../../escape.py': '' }, '../../escape.py', 'cannot have this name'],
-    [{ '/etc/passwd': '' }, '/etc/passwd', 'cannot have this name'],
-    [{ 'start\\..\\..\\x.py': '' }, 'start\\..\\..\\x.py', 'cannot have this name'],
+    [{ 'lesson.md': 'x'.repeat(100_001) }, 'lesson.md', 'is 101 kB, but the limit is 100 kB'],
+    [{ 'images/a.png': { base64: 'AAAA'.repeat(400_000) } }, 'images/a.png', 'is 1.2 MB, but the limit is 1 MB'],
+    [{ 'start/data.csv': 'x'.repeat(5_000_000) }, 'start/data.csv', 'the limit is 5 MB'],
+    [{ '../../escape.py': '' }, '../../escape.py', 'file name is not valid'],
+    [{ '/etc/passwd': '' }, '/etc/passwd', 'file name is not valid'],
+    [{ 'start\\..\\..\\x.py': '' }, 'start\\..\\..\\x.py', 'file name is not valid'],
   ])('refuses a folder beyond them, and says only that (%#)', async (files, file, message) => {
     expect((await read(files)).problems).toMatchObject([{ file, message: expect.stringContaining(message) }])
   })

@@ -52,7 +52,7 @@ it.each([
     {
       file: 'start/orders/main.py',
       line: 2,
-      message: 'drawn_itme names nothing that the lesson draws',
+      message: 'drawn_itme does not match any name under `draw`',
       help: expect.stringContaining('Did you mean drawn_item?'),
     },
   ],

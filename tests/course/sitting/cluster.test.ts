@@ -92,7 +92,7 @@ it('[Z10] an archived edition has the same cluster and releases', async () => {
 it.each([
   ['tasks/bye/task.yaml', 'deployment: news', 'deployment: shop', 'start.diff adds no Deployment shop to release'],
   ['tasks/bye/start.diff', 'b/faultline.cluster', 'b/other.txt', 'start.diff adds no Deployment news to release'],
-  ['tasks/bye/start.diff', 'replicas: 1', 'replicas: -1', 'k8s/news.yaml has a mistake'],
+  ['tasks/bye/start.diff', 'replicas: 1', 'replicas: -1', 'k8s/news.yaml has an error'],
 ])('[Z17] tells an author about a mistake in %s', async (file, right, wrong, words) => {
   const { problems } = await read({ ...CLUSTER_QUIZ, [file]: (CLUSTER_QUIZ[file] as string).replace(right, wrong) })
   expect(problems.map(({ message }) => message).join()).toContain(words)

@@ -77,7 +77,7 @@ it('adds and deletes files', () => {
 
 it('names a line without a sign', () => {
   expect(read('--- a/a.py\n+++ b/a.py\n@@\n-a\nb\n').problems).toMatchObject([
-    { line: 5, message: 'this line begins with neither a space, nor -, nor +' },
+    { line: 5, message: 'this line must begin with a space, - or +' },
   ])
 })
 

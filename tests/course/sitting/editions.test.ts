@@ -109,7 +109,7 @@ describe('[Z10] finding the edition of a sitting', () => {
     const replay = async (one: SittingRecord) =>
       prepareSittingReplay(await load(), { [SITTING_FILE]: JSON.stringify(one) })
     await expect(replay(record)).rejects.toThrow(`It needs version ${record.versions!.course} of the course`)
-    await expect(replay({ ...record, versions: undefined })).rejects.toThrow('It names no version')
+    await expect(replay({ ...record, versions: undefined })).rejects.toThrow('It records no version')
   })
 })
 

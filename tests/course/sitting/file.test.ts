@@ -65,8 +65,8 @@ it.each([
   ],
   [changed({ seed: -1 }), { problem: 'it is damaged: "seed" is missing or invalid', lesson }],
   ['{"format": "faultline-progress"}', { problem: 'it is a file of saved progress, not a sitting' }],
-  ['null', { problem: 'it is not a sitting that the page has saved' }],
-  ['<html>', { problem: 'it is not a sitting that the page has saved' }],
+  ['null', { problem: 'it is not a saved sitting' }],
+  ['<html>', { problem: 'it is not a saved sitting' }],
 ])('[Z11] says why file %# cannot be read', (content, expected) => {
   expect(readSitting(Buffer.from(content))).toEqual(expected)
 })

@@ -179,8 +179,8 @@ describe('[Z15] a task that brings a service', () => {
   })
 
   it.each([
-    [{ 'tasks/hi/start.diff': start(undefined, 'volumes:') }, 'this diff does not fit'],
-    [{ 'tasks/hi/start.diff': start('{build: ./news, ports: 7}') }, 'compose.yaml has a mistake'],
+    [{ 'tasks/hi/start.diff': start(undefined, 'volumes:') }, 'this diff does not apply'],
+    [{ 'tasks/hi/start.diff': start('{build: ./news, ports: 7}') }, 'compose.yaml has an error'],
     [{ 'tasks/hi/start.diff': start(), 'tasks/bye/start.diff': start() }, 'both add the service news'],
   ])('tells an author about mistake %#', async (files, words) => {
     expect((await read({ ...QUIZ, ...files })).problems[0]!.message).toContain(words)

@@ -42,6 +42,12 @@ it('[Z8] each day has one incident of ten minutes, and never that of the day bef
   expect(plans[0]).toMatchObject({ seed: 20270101, limit: 10 * MINUTE })
 })
 
+it('[Z8] a quick repair of the incident of the day takes at most half of its time', () => {
+  const tasks = lesson.sitting.tasks.map((task) => ({ ...task, minutes: 10 }))
+  const plan = planSitting({ ...lesson, sitting: { ...lesson.sitting, tasks } }, { seed: 1, day: '2027-01-01' })
+  expect(plan.tasks[0]!.minutes).toBe(5)
+})
+
 const latency = (scope: object): WorldCommand => ({
   type: 'arm',
   id: 'f',
@@ -89,7 +95,7 @@ it.each([
     [{ file: 'lesson.md', line: 9, message: 'there is no service outsde that is built from a folder of its own' }],
   ],
   [front('points: 14', 'points: 3'), [{ line: 8, help: 'Write points: 14.' }]],
-  [front('every: 2', 'every: 9'), [{ message: 'the last task would come when the time is up' }]],
+  [front('every: 2', 'every: 9'), [{ message: 'the last task would arrive after the time is up' }]],
   [{ 'tasks/hi/soluton.diff': '' }, [{ file: 'tasks/hi/soluton.diff', message: 'a task does not use this file' }]],
   [
     { 'tasks/hi/probe.py': '\ndrawn_sing' },
@@ -100,7 +106,7 @@ it.each([
     [
       {
         file: 'tasks/hi/task.yaml',
-        message: 'a diff does not fit: shop/hi.txt does not have the lines that begin with "nothing"',
+        message: 'a diff does not apply: shop/hi.txt does not have the lines that begin with "nothing"',
       },
     ],
   ],

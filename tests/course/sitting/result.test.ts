@@ -136,9 +136,9 @@ it('[Z8] the line to share has a square for each minute, and nothing of the inci
   const line = (story: Story, passed: boolean) =>
     shareLine('2027-01-01', day, logOf(story, day).seen, { handedIn: 140 * SECOND, passed })
   expect(line([(at) => at > 50, from(80)], true)).toBe(
-    'Faultline 2027-01-01 🟥🟨🟩🟩 repaired in 0:40, 11 customers let down',
+    'Faultline 2027-01-01 🟥🟨🟩🟩 repaired in 0:40, 11 customers affected',
   )
-  expect(line([always, () => false], false)).toBe('Faultline 2027-01-01 🟨🟥🟥🟥 not repaired, 22 customers let down')
+  expect(line([always, () => false], false)).toBe('Faultline 2027-01-01 🟨🟥🟥🟥 not repaired, 22 customers affected')
 })
 
 it('[G23] with guards, doing nothing earns nothing, and a repair earns what it did', () => {

@@ -96,7 +96,7 @@ describe('a signed badge', () => {
         await problems(
           `${header}.${base64url({ ...content, ...buildCredential({ ...award, ...change }, profile) })}.${signature}`,
         ),
-      ).toContain('signature is wrong')
+      ).toContain('signature is invalid')
     }
     expect(await problems(`${base64url({ alg: 'none', kid: 'k1' })}.${payload}.`)).toContain('algorithm none')
     expect(await problems(`${base64url({ alg: 'HS256', kid: 'k1' })}.${payload}.${signature}`)).toContain(
@@ -110,15 +110,15 @@ describe('a signed badge', () => {
 
   it('[A2] does not count by a wrong, expired or revoked key, nor once it is revoked', async () => {
     const token = await sign(buildCredential(award, profile))
-    expect(await problems(token, issuer({ jwk: other!.jwk }))).toContain('signature is wrong')
-    expect(await problems(token, issuer({ kid: 'k2' }))).toContain('a key that its issuer does not have')
-    expect(await problems(token, issuer({ until: '2026-06-01T00:00:00Z' }))).toContain('key had expired')
+    expect(await problems(token, issuer({ jwk: other!.jwk }))).toContain('signature is invalid')
+    expect(await problems(token, issuer({ kid: 'k2' }))).toContain('a key that does not belong to its issuer')
+    expect(await problems(token, issuer({ until: '2026-06-01T00:00:00Z' }))).toContain('an expired key')
     expect(await problems(token, issuer({ revoked: 'it was copied' }))).toContain(
-      'revoked the key that it is signed with: it was copied',
+      'revoked the key that signed this badge: it was copied',
     )
-    expect(await problems(token, issuer({}, { [award.id]: 'by mistake' }))).toContain('revoked it: by mistake')
+    expect(await problems(token, issuer({}, { [award.id]: 'by mistake' }))).toContain('revoked this badge: by mistake')
     expect(await problems(token, issuer(), new Date('2026-12-01'))).toContain('not valid yet')
-    expect(await problems(token, [])).toContain('not among those you trust')
+    expect(await problems(token, [])).toContain('that you have not trusted')
   })
 
   it('[A3] travels in its picture', async () => {

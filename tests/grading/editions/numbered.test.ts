@@ -49,7 +49,7 @@ describe('[D42] `faultline archive` in a course with numbered editions', () => {
     await expect(archive()).rejects.toThrow(command)
     await expect(publishEdition(root)).rejects.toThrow(command)
     await archive([''], { message: 'A comment.' })
-    expect((await archive([''], { message: 'A comment.' })).stdout).toContain('archived already')
+    expect((await archive([''], { message: 'A comment.' })).stdout).toContain('already archived')
     expect(changed()).toEqual([ARCHIVE])
     expect(await earlier()).toEqual([ORIGINAL])
     const now = editions()

@@ -133,7 +133,7 @@ export const UPLOADS: Form[] = [
   {
     name: 'two copies',
     files: (main) => ({ 'work.zip': createZip({ 'old/greeter/main.py': 'x = 1\n', 'new/greeter/main.py': main }) }),
-    problem: 'it holds 2 copies of the project',
+    problem: 'it contains 2 copies of the project',
   },
   {
     name: 'a zip with a password',

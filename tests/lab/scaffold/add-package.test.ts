@@ -70,7 +70,7 @@ describe('[PG14] adding a package', () => {
   it.each([
     [{}, '', 'Enter the name of a package'],
     [{}, 'a @ https://files.example/a.whl', 'Enter the name of a package'],
-    [{ 'api/requirements.txt': '\nHumanize<4\n' }, 'humanize', 'api/requirements.txt:2 already asks for humanize'],
+    [{ 'api/requirements.txt': '\nHumanize<4\n' }, 'humanize', 'api/requirements.txt:2 already requires humanize'],
     [{ 'api/pyproject.toml': '[project\n' }, 'humanize', 'api/pyproject.toml:1: not valid TOML'],
     [{ 'api/requirements.txt': 'a==1 --hash=sha256:00\n' }, 'humanize', 'Add humanize there, with its hash'],
   ])('explains what it cannot do: %j %s', (files, typed, words) => expect(() => added(files, typed)).toThrow(words))

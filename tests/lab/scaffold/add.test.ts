@@ -111,7 +111,7 @@ describe("[PG9] the learner's code", () => {
 
   it('gets a note where Docker needs more than Add can write', () => {
     const pinned = { ...IMPORTED, 'requirements.txt': 'fastapi==0.95.0 --hash=sha256:00\n' }
-    expect(notesOf(pinned, 'redis')).toMatch(/asks for `fastapi==0.95.0`[^]*add them to requirements.txt:\nredis==/)
+    expect(notesOf(pinned, 'redis')).toMatch(/requires `fastapi==0.95.0`[^]*add them to requirements.txt:\nredis==/)
     expect(notesOf({ ...REST, 'api/uv.lock': '' }, 'redis')).toContain('Update api/uv.lock')
   })
 

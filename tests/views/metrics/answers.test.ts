@@ -174,7 +174,7 @@ describe('[U20] a wrong expression', () => {
     ['rate(up)', /range vector/, /write a duration in brackets/, [5, 7]],
     ['rat(up[1m])', /unknown function/, /Did you mean rate\?/, [0, 3]],
     ['sum(rate(up[1m])', /end of input/, /add \) at the end/, [16, 16]],
-    ['up{job="a}', /end of input/, /quote is still open/, [10, 10]],
+    ['up{job="a}', /end of input/, /closing quote is missing/, [10, 10]],
     ['up{job=orders}', /unexpected/, /need quotes/, [7, 13]],
     ['up[5m]', /range query/, /wrap it in a function such as rate/, [0, 6]],
   ])('%s names its place and the way out', (expression, error, help, [from, to]) => {

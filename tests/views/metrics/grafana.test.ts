@@ -158,9 +158,9 @@ it('[M6] names on a panel what is not drawn, and reads panels of earlier version
     ['table', 24, false],
   ])
   expect(panels[3]!.missing).toEqual([
-    'the type piechart: its values are in a table',
+    'the type piechart: its values are shown as a table',
     'the transformation groupBy',
-    'a panel for each job: there is one for all',
+    'a panel for each job: a single panel shows them all',
   ])
   const field = readField(panels[2]!.defaults)
   expect(displayFieldValue(field, 1.5)).toEqual({ text: '1.5 s', colour: 'orange' })

@@ -51,7 +51,7 @@ describe('[U15] a filter of requests', () => {
     ['status>=bad', '"bad" is not a status. Write status>=500, status=404 or status=5xx.'],
     ['duration>1', '"1" is not a duration. Include the unit: duration>200ms or duration>1.5s.'],
     ['latency>1s', 'You cannot filter by "latency". Use status, duration, path, method or service.'],
-    ['service>orders', 'A service cannot be larger or smaller. Write service=orders.'],
-    ['-', 'There is nothing after "-".'],
+    ['service>orders', 'A service cannot be compared with < or >. Write service=orders.'],
+    ['-', 'Add a value after "-".'],
   ])('%j says what is wrong', (text, error) => expect(found(text)).toBe(error))
 })

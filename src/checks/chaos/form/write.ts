@@ -25,9 +25,9 @@ const KEYS = {
 
 /** The content of a new file. `chaos run` requires all of it, and a probe. */
 export const NEW_EXPERIMENT = `title: New experiment
-description: What it is to find out.
+description: What the experiment should find out.
 steady-state-hypothesis:
-  title: What has to hold all the time
+  title: What must always be true
   probes: []
 method: []
 rollbacks: []

@@ -19,7 +19,7 @@ export function diagnoseEndlessLoop(scene: FailureContext): CauseFinding | undef
   const loop = loops.find(({ text }) => /^\s*while /.test(text)) ?? loops[0]
   const service = sources.serviceOf(problem.process)
   const where = loop ? ` in the loop at ${placeText(loop)}` : line ? ` at ${placeText(line)}` : ''
-  const text = `${service} never finished, and was ended${where}. Does this loop ever end?`
+  const text = `${service} never finished, and was stopped${where}. Does this loop ever end?`
   return { ...createFinding(text, [loop, line]), mistake: `loop ${service} ${where}` }
 }
 
@@ -40,7 +40,7 @@ export function diagnoseMissingAwait(scene: FailureContext): CauseFinding | unde
     // A task that is cancelled before its first step drops its coroutine, too.
     if (!line || /\b(create_task|ensure_future|gather|wait_for)\(/.test(line.text)) continue
     if (!isNamed && !(coroutine.isDropped && !/\bfor\b|\.append\(/.test(line.text))) continue
-    const text = `${placeText(line)} calls \`${coroutine.name}()\` without \`await\`. That only makes a coroutine, which never ran.`
+    const text = `${placeText(line)} calls \`${coroutine.name}()\` without \`await\`. That only creates a coroutine, so the function never ran.`
     return { ...createFinding(text, [line]), ...(sources.isNew(line) && { mistake: `await ${placeText(line)}` }) }
   }
   return undefined

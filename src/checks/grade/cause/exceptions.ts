@@ -71,7 +71,7 @@ export function diagnoseException(scene: FailureContext): { finding: CauseFindin
   const { type, message, lines, variables, fate, handler = [], chained } = best
   const place = placeText(lines[0]!)
   const service = scene.sources.serviceOf(best.process)
-  const when = scene.concerns(best) || scene.isMeanwhile(best) ? '' : 'Apart from this request, '
+  const when = scene.concerns(best) || scene.isMeanwhile(best) ? '' : 'Outside this request, '
   const then = isHandled(best) ? ', and caught it' : fate === 'task' ? ', which ended its task' : ''
   const finding = createFinding(
     `${when}${service} raised an exception at ${place}${then}: ${quoteAsCode(message)}${chained ? `. ${chained.text}.` : ''}`,
@@ -164,11 +164,11 @@ function chain({ sources }: FailureContext, first: Life, later: Life): void {
     .flatMap((line) => [line, ...sources.blocksAround(line)])
     .find(({ text }) => /^\s*(except|finally)\b/.test(text))
   const [from, to] = [first.lines[0]!, later.lines[0]!]
-  later.chained = { text: `Before it, ${placeText(from)} had raised ${quoteAsCode(first.message)}`, line: from }
+  later.chained = { text: `Before that, ${placeText(from)} had raised ${quoteAsCode(first.message)}`, line: from }
   if (clause && /^\s*except/.test(clause.text) && !CATCHES_ALL.test(clause.text)) return
   first.fate = later.fate
   first.handler = []
-  first.chained = { text: `Then ${placeText(to)} raised \`${later.type}\`, which hid it`, line: to }
+  first.chained = { text: `Then ${placeText(to)} raised \`${later.type}\`, which hid the first exception`, line: to }
 }
 
 function lifeOf(

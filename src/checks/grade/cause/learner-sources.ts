@@ -1,4 +1,5 @@
-import { getCopyRules, listMountRules, workspacePath } from '../../../contract/container.ts'
+import { getCopyRules, listMountRules } from '../../../contract/container.ts'
+import { workspacePath } from '../../../contract/copy-sources.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import { getFileText } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/grade.ts'

@@ -67,7 +67,7 @@ export function diagnoseLoggingError(scene: FailureContext): CauseFinding | unde
       ? []
       : sources.written((text) => /\.(setFormatter|addFilter)\(|\bFormatter\(|basicConfig\(/.test(text)).slice(0, 3)
     const lines = [...setUp, ...sources.statement(line)]
-    const text = `${sources.serviceOf(event.process)} could not log the entry of ${placeText(line)}: ${quoteAsCode(exception)}`
+    const text = `${sources.serviceOf(event.process)} could not write the log entry at ${placeText(line)}: ${quoteAsCode(exception)}`
     const wrong = lines.find((one) => sources.isNew(one))
     return { ...createFinding(text, lines), ...(wrong && { mistake: `logging ${placeText(wrong)}` }) }
   }

@@ -29,7 +29,7 @@ function misspeltName(scene: FailureContext): CauseFinding | undefined {
     const [line] = lines.length > 0 ? lines : idle.flatMap((one) => linesWith(scene, one))
     if (!line || idle.length === 0) continue
     const waiting = (meant ? [meant] : idle.slice(0, 4)).map((one) => `\`${one}\``).join(', ')
-    const text = `Nobody received what was published to \`${name}\`, and nothing was published to ${waiting}. Compare the name at ${placeText(line)}.`
+    const text = `No consumer received the messages published to \`${name}\`, and nothing was published to ${waiting}. Check the name at ${placeText(line)}.`
     return { ...createFinding(text, [line, ...lines.slice(0, 3)]), ...(meant && { mistake: `name ${name} ${meant}` }) }
   }
   return undefined

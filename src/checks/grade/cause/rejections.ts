@@ -45,7 +45,7 @@ export function diagnoseRejection(scene: FailureContext, call: Call): CauseFindi
       ? `What ${placeText(line)} returned`
       : `The result of ${requestText(call)}`
   return {
-    ...createFinding(`${what} does not fit the response model. ${errorsText(rejection)}`, [line, first, ...fields]),
+    ...createFinding(`${what} does not match the response model. ${errorsText(rejection)}`, [line, first, ...fields]),
     // The starter's own handler may be a stub.
     ...(!(line && /^\s*(pass|\.\.\.|return None)\s*(#|$)/.test(line.text)) && {
       mistake: `response ${line ? placeText(line) : call.request.to}`,
@@ -132,11 +132,11 @@ function declaration(
     if (known.length > 0 && !known.some((one) => folderOf(one) === folderOf(line))) continue
     const prefix = /\bprefix=["']([^"']*)/.exec(prefixes.find(({ file }) => file === line.file)?.text ?? '')?.[1] ?? ''
     if (!fits(path!) && !fits(prefix + path!)) continue
-    if (!at) return { line, question: 'A decorator begins with `@`.' }
+    if (!at) return { line, question: 'The decorator is missing its `@`.' }
     const isKnown = known.some((one) => placeText(one) === placeText(line))
     return {
       line,
-      question: isKnown ? 'Is its prefix right?' : `Is \`${owner}\` the app that runs, or included in it?`,
+      question: isKnown ? 'Is its prefix correct?' : `Is \`${owner}\` the running app, or one of its routers?`,
     }
   }
   return undefined

@@ -20,7 +20,7 @@ export function diagnoseResponse(scene: FailureContext): CauseFinding | undefine
     const line = last && sources.at(last)
     if (!line || (exit && isHandler(scene, exit))) return undefined
     const blocks = sources.blocksAround(line).filter(({ text }) => /^\s*while /.test(text))
-    const text = `${requestText(call)} got no response. Its last line was ${placeText(line)}.`
+    const text = `${requestText(call)} got no response. The last line to run was ${placeText(line)}.`
     return withConstants(scene, text, [line, ...blocks], [])
   }
   if (!exit) return undefined

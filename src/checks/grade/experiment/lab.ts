@@ -42,7 +42,7 @@ export function chaosLab(world: LabWorld, lab: Lab, prefix = ''): { lab: ChaosLa
       const armed = names.get(id)
       if (armed === undefined)
         throw new ActivityFailed(
-          `no fault "${id}" has been armed${names.size > 0 ? `; armed so far: ${[...names.keys()].join(', ')}` : ''}`,
+          `no fault "${id}" has been injected${names.size > 0 ? `; injected so far: ${[...names.keys()].join(', ')}` : ''}`,
         )
       await ask({ op: 'clear', id: armed }, '')
     },

@@ -37,7 +37,7 @@ export async function chooseSteps(
   }
   const outer = without(good, isInternal, 'its service publishes no port')
   const quick = without(outer, ({ operation }) => takesPassword(operation), 'hashing a password is slow')
-  const tooMany = `a round has at most ${MAX_GATHERED} requests`
+  const tooMany = `the search repeats at most ${MAX_GATHERED} requests`
   const writes = quick.filter(writing).map(({ step }) => step)
   for (const { endpoint } of writes.splice(MAX_WRITES)) once.set(endpoint, tooMany)
 
@@ -52,7 +52,7 @@ export async function chooseSteps(
         workload.steps = workload.steps.filter((one) => one !== step)
         once.set(
           step.endpoint,
-          `sent again, it ${sent ? `got ${getResponseStatus(sent) || 'no response'}` : 'lacked a value'}`,
+          `when sent again, it ${sent ? `got ${getResponseStatus(sent) || 'no response'}` : 'lacked a required value'}`,
         )
       }
     }
@@ -64,7 +64,7 @@ export async function chooseSteps(
     const read = { ...step, yields: [] }
     const sent = await trials.step(read, 2)
     if (!sent || !succeeded(sent)) {
-      once.set(step.endpoint, `sent again, it got ${(sent && getResponseStatus(sent)) || 'no response'}`)
+      once.set(step.endpoint, `when sent again, it got ${(sent && getResponseStatus(sent)) || 'no response'}`)
       continue
     }
     reads.push(read)

@@ -82,7 +82,7 @@ export async function gatherTraffic(
     operations.filter((one) => !isOfSetUp(one)),
     services,
   )
-  for (const one of operations.filter(isOfSetUp)) tried.skipped.set(one, 'the set-up has sent it already')
+  for (const one of operations.filter(isOfSetUp)) tried.skipped.set(one, 'it was already sent during set-up')
 
   const attempts = [...tried.attempts.values()].filter(({ operation }) => !tried.skipped.has(operation))
   const good = attempts.filter(
@@ -114,7 +114,7 @@ export async function gatherTraffic(
   for (const { origin, source } of used)
     if (source === 'source')
       notes.push(`${origin.service.name} has no OpenAPI description, so its routes are guessed from its code.`)
-  if (tried.account) notes.push(`The requests are signed in as ${tried.account.words}.`)
+  if (tried.account) notes.push(`The search signs in as ${tried.account.words}.`)
   const left = operations.filter((one) => !chosen.steps.some(({ endpoint }) => endpoint === formatEndpoint(one)))
   return {
     scenario: {
@@ -154,7 +154,7 @@ async function usable(trials: Trials, given: SuppliedRequests, setup: PlainReque
       }
     }
   }
-  if (surplus > 0) notes.push(`A search takes at most ${MAX_GATHERED} given requests, so it left out ${surplus}.`)
+  if (surplus > 0) notes.push(`A search uses at most ${MAX_GATHERED} of your requests, so it skipped ${surplus}.`)
   return { requests, sources, notes }
 }
 
@@ -184,19 +184,19 @@ function leftOut(
   const attempt = tried.attempts.get(operation)
   const skipped = tried.skipped.get(operation)
   if (skipped !== undefined || attempt === undefined)
-    return { endpoint, result: 'skipped', status: 0, detail: skipped ?? 'no response had a value that it needs' }
+    return { endpoint, result: 'skipped', status: 0, detail: skipped ?? 'it needs a value that no response provided' }
   const reach = computeReach([attempt.sent], world, causeIn)[0]!
-  const why = once.get(endpoint) ?? (tried.account?.attempts.includes(attempt) ? 'it signs the search in' : undefined)
+  const why = once.get(endpoint) ?? (tried.account?.attempts.includes(attempt) ? 'it is used to sign in' : undefined)
   if (reach.result === 'reached' && attempt.step.role === 'delete') return reach
-  if (reach.result === 'reached') return { ...reach, result: 'once', detail: why ?? 'it opened no session' }
+  if (reach.result === 'reached') return { ...reach, result: 'once', detail: why ?? 'it did not start a session' }
   const status = getResponseStatus(attempt.sent)
   const advice =
     status === 401 || status === 403
-      ? 'Give a header that signs it in.'
+      ? 'Provide a header that authenticates the request.'
       : status < 500 && status > 0
-        ? 'Its values were made up.'
+        ? "The search guessed the request's values."
         : status === 500 && isGuess(operation)
-          ? 'Its body was guessed, so this is no finding.'
+          ? 'The search guessed the body, so this is not reported as a bug.'
           : ''
   return { ...reach, detail: [reach.detail, advice].filter(Boolean).join(/[.?!…]$/.test(reach.detail) ? ' ' : '. ') }
 }

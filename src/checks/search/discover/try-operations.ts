@@ -72,7 +72,7 @@ export async function tryOperations(
     tried.attempts.set(operation, attempt)
     if (!succeeded(attempt.sent)) return false
     if (target && moves(attempt, target.field))
-      tried.skipped.set(operation, `it changes the ${target.field} by which later requests find the ${target.thing}`)
+      tried.skipped.set(operation, `it changes the ${target.field} that later requests use to find the ${target.thing}`)
     else attempts.keep(attempt)
     return true
   }
@@ -134,9 +134,9 @@ const isUpdate = ({ method }: Operation): boolean => method === 'PUT' || method 
 
 function objectionTo(operation: Operation, hasHeader: boolean): string | null {
   const { method, path } = operation
-  if (method === 'DELETE' || REMOVES.test(path)) return 'it would remove what later requests look for'
+  if (method === 'DELETE' || REMOVES.test(path)) return 'it would delete data that later requests need'
   if (isLogin(operation))
-    return hasHeader ? 'the given header signs the requests in' : 'the search has no account for it'
+    return hasHeader ? 'your header already authenticates the requests' : 'the search has no account to sign in with'
   return ENDS_SESSION.test(path) || (isUpdate(operation) && OWN_ACCOUNT.test(path)) ? CHANGES_ACCOUNT : null
 }
 

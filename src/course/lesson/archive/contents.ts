@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import * as z from 'zod/mini'
 import type { Files } from '../../../contract/files.ts'
+import { parseJson as parsePlainJson } from '../../../lib/parse-json.ts'
 import { withoutBom } from '../../../lib/without-bom.ts'
 
 /** Names a value by its content. */
@@ -49,10 +50,4 @@ export class Contents {
 }
 
 /** Returns undefined if the text is not JSON. */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(withoutBom(text))
-  } catch {
-    return undefined
-  }
-}
+export const parseJson = (text: string): unknown => parsePlainJson(withoutBom(text))

@@ -51,9 +51,9 @@ export function createBoundedList(): SourceProblem[] {
   const list: SourceProblem[] = []
   const push = (...more: SourceProblem[]): number => {
     if (Array.prototype.push.apply(list, more) <= MAX_PROBLEMS) return list.length
-    const message = `the lesson has more than ${MAX_PROBLEMS} mistakes, so the rest of it was not read`
+    const message = `the lesson has more than ${MAX_PROBLEMS} errors, so the rest of it was not read`
     throw new LessonTooLarge([
-      { ...list[MAX_PROBLEMS]!, message, help: 'Correct these first.' },
+      { ...list[MAX_PROBLEMS]!, message, help: 'Fix these first.' },
       ...list.slice(0, MAX_PROBLEMS),
     ])
   }

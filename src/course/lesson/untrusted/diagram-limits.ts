@@ -53,6 +53,6 @@ function requirePlainNumbers(lines: string[], place: Place): void {
   const data = lines.filter((line) => !/^\s*(title|acc(Title|Descr))\b/.test(line)).join('\n')
   const [number] = /[\d.]{13,}|(?<![a-z_])\d[\d.]{0,12}e[-+]?\d+|Infinity/i.exec(data) ?? []
   if (number === undefined) return
-  const message = `a number in a chart may have 12 digits and no exponent, unlike ${number.slice(0, 30)}`
+  const message = `a number in a chart can have at most 12 digits and no exponent, unlike ${number.slice(0, 30)}`
   throw new LessonTooLarge([{ ...place, key: '', message, help: 'Round it, or choose another unit.' }])
 }

@@ -6,7 +6,7 @@ import { createCount, type Count, type Limit } from './allowance.ts'
 import { SETTINGS } from './limits.ts'
 import { createTextMeter } from './text-limits.ts'
 
-const WRITTEN_OUT = 'with its variants and diffs written out, the lesson has'
+const WRITTEN_OUT = 'with its variants and diffs expanded, the lesson has'
 const SMALLER = 'Make its largest files smaller, or use fewer variants and diffs.'
 const BYTES: Limit = { most: 20_000_000, what: WRITTEN_OUT, help: SMALLER }
 const LINES: Limit = { most: 500_000, what: WRITTEN_OUT, unit: 'lines', help: SMALLER }

@@ -29,20 +29,20 @@ export const fileProblem = (file: string, message: string, help: string): Source
 export function findLimitViolations({ files, withheld }: LessonFolder): SourceProblem[] {
   const all = [...Object.entries(files), ...Object.entries(withheld)]
   if (all.length > LESSON_LIMITS.files) {
-    const message = `the lesson has ${all.length} files, and may have ${LESSON_LIMITS.files}`
+    const message = `the lesson has ${all.length} files, but the limit is ${LESSON_LIMITS.files}`
     return [fileProblem('lesson.md', message, 'Leave out what it does not need, such as .venv/ or node_modules/.')]
   }
   const pictures = pickImages(files)
   const sizes = all.map(([path, file]) => ({ path, bytes: bytesIn(file) }))
   const found = sizes.flatMap(({ path, bytes }) => {
     if (path.length > LESSON_LIMITS.path) {
-      const message = `the path has ${path.length} characters, and may have ${LESSON_LIMITS.path}`
+      const message = `the path has ${path.length} characters, but the limit is ${LESSON_LIMITS.path}`
       return fileProblem(`${path.slice(0, 60)}…`, message, 'Use shorter names, or fewer folders.')
     }
     if (!path.split('/').every((name) => NAME.test(name)))
-      return fileProblem(path, 'a file cannot have this name on every system', 'Use letters, digits, dots and hyphens.')
+      return fileProblem(path, 'this file name is not valid on every system', 'Use letters, digits, dots and hyphens.')
     const over = (what: string, most: number, help: string, size = bytes): SourceProblem[] =>
-      size > most ? [fileProblem(path, `${what} has ${inUnits(size)}, and may have ${inUnits(most)}`, help)] : []
+      size > most ? [fileProblem(path, `${what} is ${inUnits(size)}, but the limit is ${inUnits(most)}`, help)] : []
     if (path === 'lesson.md') {
       if (bytes > LESSON_LIMITS.text) return over('the text', LESSON_LIMITS.text, 'Split the lesson in two.')
       const size = bytesIn(extractFrontmatter(getFileText(files, path) ?? ''))
@@ -56,6 +56,6 @@ export function findLimitViolations({ files, withheld }: LessonFolder): SourcePr
   const total = sizes.reduce((sum, { bytes }) => sum + bytes, 0)
   if (total <= LESSON_LIMITS.bytes) return found
   const largest = sizes.reduce((a, b) => (b.bytes > a.bytes ? b : a))
-  const message = `the lesson has ${inUnits(total)}, and may have ${inUnits(LESSON_LIMITS.bytes)}`
-  return [...found, fileProblem(largest.path, message, `This is its largest file, with ${inUnits(largest.bytes)}.`)]
+  const message = `the lesson is ${inUnits(total)}, but the limit is ${inUnits(LESSON_LIMITS.bytes)}`
+  return [...found, fileProblem(largest.path, message, `This is its largest file, at ${inUnits(largest.bytes)}.`)]
 }

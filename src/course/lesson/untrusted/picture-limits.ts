@@ -8,7 +8,7 @@ const PIXELS: Limit = { most: 25, what: 'the picture has', unit: 'megapixels', h
 const ALL_PIXELS: Limit = { most: 500, what: SHOWN, unit: 'megapixels', help: 'Scale them down.' }
 const SHAPES: Limit = {
   most: 100_000,
-  what: 'with its references written out, the picture has',
+  what: 'with its references expanded, the picture has',
   unit: 'elements',
   help: 'Save it as PNG or WebP.',
 }

@@ -105,7 +105,7 @@ const OWN_WORLD: SourceProblem = {
   line: 1,
   key: '',
   message: 'world.ts would run outside the sandbox, so it can only be an unchanged copy from a lesson of this course',
-  help: 'Write the other side as a Python service in start/, or build a site from the folder with `faultline build`.',
+  help: 'Write the external API as a Python service in start/, or build a site from the folder with `faultline build`.',
 }
 
 function notAlone(files: Files): SourceProblem[] {
@@ -135,7 +135,7 @@ function unsafeIn({ prose }: Lesson, source = ''): SourceProblem[] {
       file: 'lesson.md',
       line: Math.max(1, source.split('\n').indexOf(`## ${title}`) + 1),
       key: '',
-      message: `the section “${title}” would put markup into the page that a lesson cannot have: ${tag}`,
+      message: `the section “${title}” contains markup that is not allowed in a lesson: ${tag}`,
       help: 'Look for a diagram with styles or links of its own, and remove those.',
     }
   })

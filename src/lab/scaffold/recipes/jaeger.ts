@@ -83,7 +83,7 @@ export const addJaeger: Recipe = (draft, { name: wanted, connect }) => {
     const yaml = `image: jaegertracing/jaeger:2.11.0\nports:\n  - "${draft.freePort(16686)}:16686"`
     draft.addService(name, yaml, connect, 'Stores the spans of all services.')
   }
-  for (const service of already) draft.note(`\`${service}\` already exports its spans, so it stays as it is.`)
+  for (const service of already) draft.note(`\`${service}\` already exports its spans, so it was not changed.`)
   const [first] = connect.filter((service) => !isTraced(draft, service) && addTracing(draft, service, name))
   const show = draft.composePath
   if (first === undefined) return { show, next: { text: `\`${name}\` accepts spans on port 4318.`, view: 'traces' } }

@@ -89,9 +89,7 @@ function instrument(draft: Draft, program: Program): boolean {
   const earlier = moduleWith(draft, program, 'metrics', text)
   if (earlier !== undefined && usesModule(draft, program, earlier)) return program.isFastApi
   if (earlier === undefined && /^\s*(from|import) prometheus_/m.test(program.sources)) {
-    draft.note(
-      `\`${name}\` has metrics of its own, so its code stays as it is. Prometheus expects them at \`/metrics\`.`,
-    )
+    draft.note(`\`${name}\` already has metrics, so its code was not changed. Prometheus expects them at \`/metrics\`.`)
     return false
   }
   requirePackages(draft, program, [PACKAGES.prometheus])

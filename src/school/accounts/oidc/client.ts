@@ -31,7 +31,7 @@ export const discoverIssuer = async (client: Client): Promise<string> =>
 
 async function discover(client: Client): Promise<oidc.Configuration> {
   const config = await readMetadata(client)
-  if (config.serverMetadata().issuer !== client.issuer) throw new Error('it no longer has the registered issuer')
+  if (config.serverMetadata().issuer !== client.issuer) throw new Error('the provider’s issuer has changed')
   return config
 }
 
@@ -91,12 +91,12 @@ export async function exchangeCodeForIdentity(
 
 const REFUSALS = new Map([
   ['access_denied', 'the sign-in was cancelled or not allowed'],
-  ['invalid_client', 'it does not accept the school’s client ID or secret'],
+  ['invalid_client', 'the provider rejected the school’s client ID or secret'],
 ])
 
 /** Says why a step has failed. It leaves out the provider's own descriptions, which might quote the secret. */
 export function describeOidcError(error: unknown): string {
-  if (error instanceof oidc.WWWAuthenticateChallengeError) return 'it does not accept the school’s credentials'
+  if (error instanceof oidc.WWWAuthenticateChallengeError) return 'the provider rejected the school’s credentials'
   if (error instanceof oidc.ResponseBodyError || error instanceof oidc.AuthorizationResponseError)
     return REFUSALS.get(error.error) ?? `it reports “${error.error.slice(0, 60)}”`
   const cause = error instanceof Error ? error.cause : undefined

@@ -32,7 +32,7 @@ export async function accountLinkedTo(db: Db, { issuer, subject, directoryId }: 
 /** It replaces the account's earlier link. `db` is a transaction. */
 export async function linkIdentity(db: Db, user_id: string, identity: Identity): Promise<void> {
   if (((await accountLinkedTo(db, identity)) ?? user_id) !== user_id)
-    throw new HttpError(409, 'This sign-in belongs to another account of this school. Sign out, and sign in with it.')
+    throw new HttpError(409, 'This sign-in is linked to another account here. Sign out, then sign in to that account.')
   const row = { issuer: identity.issuer, subject: identity.subject, directory_id: identity.directoryId }
   await db
     .insertInto('oidc_identities')

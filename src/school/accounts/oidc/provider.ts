@@ -16,7 +16,7 @@ const registration = z.object({
   name: nameField,
   issuer: line('issuer').check(
     z.overwrite((text) => text.replace(/\/\.well-known\/openid-configuration(?=\?|$)/, '')),
-    z.refine(isIssuer, 'The issuer is an address that begins with https://, and has no query except ?appid=.'),
+    z.refine(isIssuer, 'The issuer must be an https:// address, with no query except ?appid=.'),
   ),
   clientId: line('client ID').check(z.minLength(1, 'Type the client ID.')),
   /** '' keeps the stored one. */
@@ -71,7 +71,7 @@ export const PROVIDER_ROUTES = [
     body: registration,
     async handle({ school: { db, log }, caller, body }) {
       if (body.isDomainRequired && body.domains === '')
-        throw new HttpError(422, 'Name the college’s domains, or admit accounts from any domain.')
+        throw new HttpError(422, 'Enter the college’s domains, or admit accounts from any domain.')
       const [typed = '', discovery_query = ''] = body.issuer.split(/(?=\?)/)
       const earlier = await db.selectFrom('oidc_provider').selectAll().executeTakeFirst()
       // Otherwise an owner could read the secret, by having it sent to an issuer of their own.
@@ -86,7 +86,7 @@ export const PROVIDER_ROUTES = [
         )
       })
       if (withoutSlash(issuer) !== withoutSlash(typed))
-        throw new HttpError(422, `The provider at this address calls itself ${issuer}. The issuer has to be the same.`)
+        throw new HttpError(422, `The provider reports its issuer as ${issuer}. Enter exactly that issuer.`)
       const row = {
         ...client,
         issuer,

@@ -69,7 +69,7 @@ async function finish(
     .returningAll()
     .executeTakeFirst()
   if (login === undefined || login.session_hash !== session_hash)
-    throw new HttpError(410, 'This sign-in has expired, or began in another tab. Begin again.')
+    throw new HttpError(410, 'This sign-in has expired, or began in another tab. Sign in again.')
   const provider = await providerOf(school)
   const { name } = provider
   const query = Buffer.from(body.response, 'base64url').toString()
@@ -80,12 +80,12 @@ async function finish(
     throw new HttpError(
       403,
       `Somebody was already signed in to ${name} in this browser, and on a shared computer that may not be you. ` +
-        `Sign out of ${name}, and begin again here.`,
+        `Sign out of ${name}, then try again here.`,
     )
   if (provider.is_domain_required && !identity.isInDomain) {
     if (identity.userInfoProblem) failed(school, name, new Error(identity.userInfoProblem))
     const domains = listDomains(provider).join(' or ')
-    throw new HttpError(403, `This school admits only accounts of ${domains}. Begin again, and choose that account.`)
+    throw new HttpError(403, `This school admits only accounts from ${domains}. Sign in again with such an account.`)
   }
   return identity
 }

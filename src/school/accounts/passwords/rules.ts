@@ -12,7 +12,7 @@ export const usernameField = z
     z.overwrite(plain),
     z.regex(
       /^[\p{L}\p{M}\p{N}.@_+'-]{3,100}$/u,
-      'A username has 3 to 100 letters, digits, dots, dashes or underscores, and no space. An email address will do.',
+      'A username must be 3 to 100 letters, digits, dots, dashes or underscores, or an email address.',
     ),
   )
 
@@ -49,6 +49,6 @@ export function assertStrongPassword(password: string, known: readonly string[])
     throw new HttpError(
       422,
       'This password is easy to guess: it is mostly your name, the course’s, a common password, a repetition or a ' +
-        'run such as 12345. Try a few unrelated words.',
+        'sequence such as 12345. Try a few unrelated words.',
     )
 }

@@ -88,7 +88,7 @@ export function readPanel(panel: Json, id: string): Panel {
     isStacked: stacking === 'normal' || stacking === 'percent' || panel['stack'] === true,
     style: styleOf(custom, panel),
     missing: [
-      ...(kind === undefined ? [`the type ${type}: its values are in a table`] : []),
+      ...(kind === undefined ? [`the type ${type}: its values are shown as a table`] : []),
       ...(isCalc(calc) ? [] : [`the calculation ${calc}`]),
       ...(stacking === 'percent' ? ['percentage stacking: the values are stacked as they are'] : []),
       ...transformations
@@ -96,7 +96,7 @@ export function readPanel(panel: Json, id: string): Panel {
         .map(({ id }) => `the transformation ${id}`),
       ...(coerceText(panel['repeat']) === ''
         ? []
-        : [`a panel for each ${coerceText(panel['repeat'])}: there is one for all`]),
+        : [`a panel for each ${coerceText(panel['repeat'])}: a single panel shows them all`]),
       ...(coerceText(panel['timeShift']) === '' ? [] : ['the time shift']),
       ...(coerceText(mapAt(custom, 'scaleDistribution')['type'], 'linear') === 'linear' ? [] : ['a non-linear scale']),
       ...(panel['libraryPanel'] === undefined ? [] : ['a library panel, which is not in the file']),

@@ -13,7 +13,7 @@ export function busText(event: BusEvent): string {
       return `#${event.message} from ${event.channel || event.queue} to ${event.to || 'a consumer'}${event.channel && event.queue ? ` (${event.queue})` : ''}${event.attempt > 1 ? `, attempt ${event.attempt}` : ''}`
     case 'bus.ack':
       return event.outcome === 'commit'
-        ? `${event.queue} has processed ${event.channel}${event.partition === undefined ? '' : `/${event.partition}`} before ${event.offset ?? ''}`
+        ? `${event.queue} has processed ${event.channel}${event.partition === undefined ? '' : `/${event.partition}`} before offset ${event.offset ?? ''}`
         : `#${event.message} from ${event.channel || event.queue} ${ACKED[event.outcome]} by ${event.from || event.queue}`
     case 'bus.requeue':
       return `#${event.message} goes back to ${event.queue || event.channel}: ${event.reason}`

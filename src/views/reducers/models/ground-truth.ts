@@ -1,5 +1,6 @@
 import type { EventOf, LabEvent, WorkedOn } from '../../../contract/events.ts'
 import type { FieldSource, GroundTruth } from '../../../contract/model-card.ts'
+import { parseJson } from '../../../lib/parse-json.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { reducer, type Reducer, type View } from '../reducer.ts'
 
@@ -120,20 +121,12 @@ interface Pair {
 
 /** The values with their ids, from the first text that has them. Lists of both belong together by their order. */
 function pairsIn(id: string, value: string, texts: readonly string[], vars: Readonly<Record<string, string>>): Pair[] {
-  const read = texts.map(parsed)
+  const read = texts.map((text) => parseJson(text, null))
   const first = (name: string): Value[] =>
     read.map((json) => namedIn(json, name.split('.'))).find((values) => values.length > 0) ?? []
   const [values, ids] = [first(value), first(id)]
   if (ids.length === 0 && Object.hasOwn(vars, id)) ids.push(vars[id]!)
   return ids.length === values.length ? values.map((one, i) => ({ id: String(ids[i]), value: one })) : []
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown
-  } catch {
-    return null
-  }
 }
 
 /** All values of a name in a JSON value, at any depth. `path` is the end of the way to them. */

@@ -56,7 +56,7 @@ function readTerm(word: string): Test | string {
   const [, minus, key, sign = '', raw = ''] = TERM.exec(word)!
   const value = raw.replaceAll('"', '').toLowerCase()
   if (key === undefined) {
-    if (value === '') return `There is nothing after "${word}".`
+    if (value === '') return `Add a value after "${word}".`
     return turned(minus === '-', OUTCOMES[value] ?? ((span) => textOf(span).includes(value)))
   }
   const operator = (sign === ':' ? '=' : sign) as Operator
@@ -95,7 +95,7 @@ function readPair(key: string, operator: Operator, value: string): Test | string
     case 'path':
     case 'method': {
       if (operator !== '=' && operator !== '!=')
-        return `A ${key} cannot be larger or smaller. Write ${key}=${value || EXAMPLES[key]}.`
+        return `A ${key} cannot be compared with < or >. Write ${key}=${value || EXAMPLES[key]}.`
       const has: Test =
         key === 'service'
           ? ({ from, to }) => [from, to].some((name) => name.toLowerCase().startsWith(value))

@@ -45,7 +45,7 @@ export function explainRootCause(span: Span, known: RootCauseContext): SentenceP
     sentences.push([
       idle.late > 0
         ? `${idle.span.to} got the request ${durationText(idle.late)} after that, so its work was wasted`
-        : `${idle.span.to} kept working for ${durationText(idle.time)} with nobody waiting`,
+        : `${idle.span.to} kept working for ${durationText(idle.time)} after its caller had stopped waiting`,
     ])
   return sentences
 }

@@ -59,7 +59,7 @@ function repeated({ parent, to }: Span, { spans }: TracesView, now: Ns): Sentenc
   return [
     [
       { text: name, moment: { seq, t: start } },
-      ` was repeated ${most.length} times, changing at most its values: this looks like an N+1 problem`,
+      ` was repeated ${most.length} times, with only its values varying: this looks like an N+1 problem`,
     ],
   ]
 }
