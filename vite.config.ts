@@ -33,7 +33,7 @@ const groups = (
     // The index shares these with a lesson, whose file it would otherwise need.
     [
       'course',
-      /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
+      /[\\/](Mark\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
     ],
     ['lesson', /(lab-page[\\/]LessonPage\.tsx|stores[\\/]open-lesson\.ts)$/],
     ['first-page', /page[\\/]home[\\/]CourseIndex\.tsx$/],

@@ -29,6 +29,44 @@ shortCourse:
   # A blocked event loop, and two retries without a working idempotency key. The other incidents need later lessons.
   tasks: [blocking-review, second-attempt, misspelt-key]
 
+# For developers who already build services, and now have to keep them running.
+onCall:
+  - 01-rest-apis/13-debugging
+  - 01-rest-apis/15-locks-and-queries
+  - 02-one-to-many/05-blocking-the-loop
+  - 03-event-driven/01-keys-partitions-and-order
+  - 03-event-driven/02-idempotent-consumer
+  - 04-resilience/01-timeouts
+  - 04-resilience/02-retries
+  - 04-resilience/07-metastable-failure
+  - 05-observability/01-logs
+  - 05-observability/02-metrics
+  - 05-observability/03-traces
+  - 05-observability/04-alerts
+  - 05-observability/05-culprit
+  - 09-ship-it/02-pods
+  - 09-ship-it/04-probes
+  - 09-ship-it/05-rollouts
+  - 08-capstone/01-incident-drill
+
+# A certificate names a skill if its holder has passed one of these lessons. Saved certificates quote the names.
+skills:
+  REST APIs with FastAPI: [01-rest-apis]
+  PostgreSQL: [01-rest-apis/10-postgresql, 01-rest-apis/15-locks-and-queries, 09-ship-it/06-migrations]
+  Testing with pytest: [01-rest-apis/08-tests, 01-rest-apis/19-tests-first, 05-observability/20-project-5]
+  Microservices: [02-one-to-many]
+  Redis: [02-one-to-many/10-cache, 02-one-to-many/11-rate-limits]
+  Kafka:
+    - 03-event-driven/01-keys-partitions-and-order
+    - 03-event-driven/02-idempotent-consumer
+    - 03-event-driven/20-project-3
+  Resilience patterns: [04-resilience]
+  Prometheus and OpenTelemetry: [05-observability/03-traces, 05-observability/20-project-5]
+  AWS Lambda: [06-serverless]
+  Model serving: [07-models/01-serving]
+  Docker and Kubernetes: [09-ship-it/02-pods, 09-ship-it/20-project-6]
+  Incident response: [05-observability/05-culprit, 08-capstone/01-incident-drill, 08-capstone/04-exam]
+
 # What `further` was before each change. Certificates depend on these lists, so never edit one.
 furtherBefore:
   2026-12-31:

@@ -68,6 +68,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'checks/chaos': ['lab'],
   'checks/locate': ['course/diff'],
   'checks/defence': ['checks/grade', 'checks/locate', 'course/review'],
+  'checks/incident': ['checks/defence', 'checks/grade', 'checks/locate', 'course/diff', 'course/review'],
   'course/lesson': ['lab', 'lab/packages', 'course/diff', 'course/editions', 'course/review', 'course/sitting'],
   'course/diff': [],
   'course/editions': [],
@@ -110,8 +111,9 @@ const MAY_IMPORT: Record<string, string[]> = {
 }
 
 /** The page's areas. Each may import only those before it, types included. */
-const AREAS = `design shared course lab editor workbench panels lesson playground practice sittings certificates device
-  school home authoring shell`.split(/\s+/)
+const AREAS =
+  `design shared course lab editor workbench panels lesson playground practice sittings incidents certificates
+  device school home authoring shell`.split(/\s+/)
 
 const WITHOUT_REACT = /^(node:|react|wouter|lucide|zustand(?!\/vanilla)|@tanstack\/react|pyodide|vite)/
 const WITHOUT_PLATFORM = /^(node:|react|pyodide|zustand|vite|idb)/
@@ -195,9 +197,14 @@ const partOf = (file: string, table: object): string | undefined =>
 
 const rankOf = (file: string): number => AREAS.indexOf(/^page\/([^/]+)\//.exec(file)?.[1] ?? '')
 
-/** Returns the feature's folder, such as page/practice/defence, if the file is in one. */
-const featureOf = (file: string): string | undefined =>
-  /^page\/[^/]+\/(?!stores\/|adapters\/)[^/]+(?=\/)/.exec(file)?.[0]
+/** The areas whose own files both serve their features and put them together. Do not add to this list. */
+const AROUND_FEATURES = ['page/editor', 'page/workbench', 'page/playground', 'page/school']
+
+/** Returns the feature's folder, such as page/practice/defence. An area's own files count as one more feature. */
+function featureOf(file: string): string | undefined {
+  const [folder, area] = /^(page\/[^/]+)(?:\/(?!stores\/|adapters\/)[^/]+)?(?=\/)/.exec(file) ?? []
+  return folder === area && AROUND_FEATURES.includes(area!) ? undefined : folder
+}
 
 export function violation({ file, line, specifier }: Import): string | null {
   const where = `src/${file}:${line} imports ${specifier}`
@@ -267,6 +274,14 @@ describe('layering', () => {
     expect(circle(imports, featureOf)).toBeNull()
   })
 
+  it.each([
+    ['page/lesson/help/stores/give-help.ts', 'page/lesson/help'],
+    ['page/lesson/stores/steps.ts', 'page/lesson'],
+    ['page/lesson/Prose.tsx', 'page/lesson'],
+    ['page/school/SignIn.tsx', undefined],
+    ['kernel/net/dns.ts', undefined],
+  ])('takes %s for a file of %s', (file, feature) => expect(featureOf(file)).toBe(feature))
+
   it('src has at most 19 folders, and tests mirror them', () => {
     const folders = foldersIn(SRC)
     expect(folders.length).toBeLessThanOrEqual(19)
@@ -296,7 +311,7 @@ describe('layering', () => {
     ['views/reducers/logs.ts', '../metrics/answers.ts'],
     ['page/shell/App.tsx', '../../runtime/local/runtime.ts'],
     ['kernel/clock.ts', 'node:fs'],
-    ['page/lab/stores/ui.ts', '../adapters/locator.ts'],
+    ['page/lab/stores/ui.ts', '../adapters/built-labs.ts'],
     ['page/lab/stores/ui.ts', '../hooks.tsx'],
     ['page/shell/App.tsx', '../authoring/Pages.tsx'],
     ['page/lab/stores/ui.ts', 'react'],

@@ -108,7 +108,7 @@ test('[AU4] [AU5] [AU7] the text has completion, problems and pictures; a draft 
   await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('\nSee [the log](panel:lo)')
-  await expect(table(page)).toContainText(/lesson\.md:\d+ the link panel:lo points at nothing/)
+  await expect(table(page)).toContainText(/lesson\.md:\d+ the link panel:lo has no target/)
   await expect(page.locator('.squiggly-error')).toHaveCount(1)
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('Control+Space')
@@ -126,7 +126,7 @@ test('[AU4] [AU5] [AU7] the text has completion, problems and pictures; a draft 
     picture,
   )
   await page.keyboard.press('ControlOrMeta+v')
-  await expect(table(page)).toContainText('has no text for those who do not see it')
+  await expect(table(page)).toContainText('has no alt text')
   await page.keyboard.type('The logo')
   await expect(preview(page).getByRole('img', { name: 'The logo' })).toHaveJSProperty('naturalWidth', 192)
   await works(page)
@@ -184,7 +184,7 @@ test('[G6] [G50] an author adds promises, and explains a survivor', async ({ pag
   await expect(code(page)).toContainText('no_server_errors')
   await expect(table(page).getByRole('listitem', { name: 'Solution', exact: true })).toContainText('all 2 checks', SLOW)
   await works(page)
-  await button(page, 'Try mistakes').click()
+  await button(page, 'Try mutants').click()
   await button(page, 'Record as harmless').waitFor(SLOW)
   await shot(page, 'promises')
   await button(page, 'Record as harmless').click()
@@ -193,7 +193,7 @@ test('[G6] [G50] an author adds promises, and explains a survivor', async ({ pag
   await change(page, 'lesson/mutants/harmless.yaml', (text) => text.replace('why:', 'why: Nothing reads it.'))
   await works(page)
   await button(page, 'Try them again').click()
-  await page.getByText('1 mistake tried. None is left to review.').waitFor(SLOW)
+  await page.getByText('1 mutant tried. None is left to review.').waitFor(SLOW)
   await page.setViewportSize(PHONE)
   await page.getByRole('tab', { name: 'Lesson' }).or(button(page, 'Lesson')).last().click()
   await page.getByRole('tab', { name: 'Tools' }).click()
@@ -208,10 +208,10 @@ test('[AU6] [AU8] mutate finds a weak check, and a finding becomes an exercise',
     text.replace('hello() -> dict:', 'hello(times: int = 1) -> dict:\n    if times > 3:\n        return {}'),
   )
   await works(page)
-  await button(table(page), 'Find wrong solutions that pass').click()
-  await button(page, 'Keep as a wrong solution').first().waitFor(SLOW)
+  await button(table(page), 'Find mutants that pass').click()
+  await button(page, 'Keep as a mutant').first().waitFor(SLOW)
   await shot(page, 'mutate')
-  await button(page, 'Keep as a wrong solution').first().click()
+  await button(page, 'Keep as a mutant').first().click()
   await expect(table(page)).toContainText('no check catches it', SLOW)
 
   await page.goto('./#/write')
@@ -234,7 +234,7 @@ test('[AU6] [AU8] mutate finds a weak check, and a finding becomes an exercise',
   await expect(preview(page).getByRole('note').last()).toContainText('Repair it:', SLOW)
   await button(table(page), 'Check after each edit').click()
   await expect(table(page).getByRole('listitem', { name: 'Starter' })).toContainText(
-    'As it should: fails 1 of 3 checks',
+    'As expected: fails 1 of 3 checks',
     SLOW,
   )
   await shot(page, 'finding')
@@ -258,7 +258,7 @@ test('[AU4] a draft opens behind a placeholder, and no message is in the authorâ
 
   await show(page, 'Solution')
   await change(page, 'api/main.py', solve)
-  await expect(table(page)).toContainText('No check tells the starter from the solution', SLOW)
+  await expect(table(page)).toContainText('The starter already passes every check', SLOW)
   await button(table(page), 'Pause checking').click()
   await button(page, 'Publish').click()
   await expect(page.getByRole('dialog')).toContainText('Checking is paused in the editor.', SLOW)
@@ -279,7 +279,7 @@ test('[AU6] the table runs withheld checks as grading does: in a class, and unde
   fs.writeFileSync(zip, createProjectZip(files, 'course'))
   await page.goto('./#/write')
   await choose(page, 'Open a zip', zip)
-  await expect(table(page).getByRole('listitem', { name: 'Withheld checks' })).toContainText(/To correct.*test_more/, {
+  await expect(table(page).getByRole('listitem', { name: 'Withheld checks' })).toContainText(/To fix.*test_more/, {
     timeout: 3 * SLOW.timeout,
   })
   await change(page, 'withheld-checks/test_hello.py', (text) => text.replace('201', '200'))
@@ -305,9 +305,9 @@ test('[AU3] [AU10] one of our lessons works in the editor, and downloads unchang
   )
 
   await page.goto('./#/write')
-  await page.getByLabel('A lesson of this course').selectOption('07-models/07-streaming')
+  await page.getByLabel('A lesson from this course').selectOption('07-models/07-streaming')
   await button(page, 'Copy the lesson').click()
-  await expect(table(page).getByRole('listitem', { name: 'Solution', exact: true })).toContainText('As it should', {
+  await expect(table(page).getByRole('listitem', { name: 'Solution', exact: true })).toContainText('As expected', {
     timeout: 3 * SLOW.timeout,
   })
   await shot(page, 'copy')

@@ -179,7 +179,7 @@ test.describe.serial('in a small course', () => {
   test('[A15] [A16] changed files or a changed score are refused, even with a new fingerprint', async ({ page }) => {
     await page.goto(`${site.url}#/verify`)
     await choose(page, saved.exam.replace(/\d+ of 14 points/, '44 of 44 points'))
-    await expect(page.getByRole('alert')).toContainText(/Refused.*does not say what its evidence says/)
+    await expect(page.getByRole('alert')).toContainText(/Refused.*does not match its evidence/)
     await choose(page, saved.course.replace('\\"world\\"', '\\"moon\\"'))
     await expect(page.getByRole('alert')).toContainText(/Refused.*does not match its fingerprint/)
 

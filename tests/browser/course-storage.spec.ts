@@ -7,12 +7,13 @@ import { expect, test, type Page } from './test.ts'
 /** Serves the module that keeps the learners' work, as it is, beside a page that does not use it. */
 async function openStorage(page: Page): Promise<void> {
   const read = (name: string): string => readFileSync(path.join(ROOT, name), 'utf8')
-  const readModule = (name: string): string =>
-    stripTypeScriptTypes(read(`src/page/shared/stores/storage/${name}`)).replace("'idb'", "'./idb.js'")
+  const readModule = (name: string): string => stripTypeScriptTypes(read(name)).replace("'idb'", "'./idb.js'")
+  const storage = 'src/page/shared/stores/storage'
   const scripts = {
-    'database.js': readModule('database.ts'),
-    'connection.ts': readModule('connection.ts'),
-    'storage.ts': readModule('storage.ts'),
+    'database.js': readModule(`${storage}/database.ts`),
+    'connection.ts': readModule(`${storage}/connection.ts`),
+    'storage.ts': readModule(`${storage}/storage.ts`),
+    'parse-json.ts': readModule('src/lib/parse-json.ts'),
     'idb.js': read('node_modules/idb/build/index.js'),
   }
   for (const [name, body] of Object.entries(scripts))

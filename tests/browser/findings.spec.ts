@@ -16,7 +16,7 @@ const SHOP = {
   ...CARELESS_SHOP,
   'orders/main.py': CAREFUL_ORDERS.replace('503, "stock is unavailable"', '404, "<b>no</b> such item"'),
 }
-const TITLE = 'POST /orders blames the client with status 404 when stock is unavailable'
+const TITLE = 'POST /orders returns the client error 404 when stock is unavailable'
 
 /** Set SCREENSHOTS to a folder to see both sizes. */
 async function fitsBothSizes(page: Page, name: string, show?: (size: object) => Promise<void>) {

@@ -2,7 +2,7 @@ import { openControl, type Control } from '../../src/runtime/host/control.ts'
 import { Session } from '../../src/runtime/host/session.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { violations } from './axe.ts'
-import { code, openLesson, servicesReady, typeAtStart } from './page.ts'
+import { chooseInMenu, code, openLesson, servicesReady, typeAtStart } from './page.ts'
 import { expect, test } from './test.ts'
 
 test.describe.configure({ timeout: 150_000 })
@@ -15,8 +15,8 @@ test('[W6] a learner chooses their own computer once; when its program has ended
   const at = `localhost:${control.port}`
   try {
     await openLesson(page)
-    await expect(page.getByRole('button', { name: 'Labs run in this page' })).toBeVisible()
-    await page.keyboard.press('Alt+Shift+W')
+    await expect(page.getByRole('button', { name: /^Labs run/ })).toHaveCount(0)
+    await chooseInMenu(page, 'Where labs run…')
     const dialog = page.getByRole('dialog', { name: 'Where labs run' })
     await dialog.getByText('On your computer').click()
     await expect(dialog).toContainText('npx faultline host . --wait')
@@ -57,11 +57,13 @@ test('[K6] a browser without a feature of the sandbox is told which before a lab
   await openLesson(page)
   const notice = page.getByRole('region', { name: 'Code', exact: true }).getByRole('alert')
   await expect(notice).toContainText(
-    'This browser cannot run labs in the page. It has no promise integration for WebAssembly (JSPI)',
+    'This browser cannot run labs in the page. The browser lacks promise integration for WebAssembly (JSPI)',
   )
   await typeAtStart(page, '# mine\n')
   await expect(code(page)).toContainText('# mine')
   await notice.getByRole('button', { name: 'Where labs run…' }).click()
-  await expect(page.getByRole('dialog', { name: 'Where labs run' })).toContainText('This browser does not support it.')
+  await expect(page.getByRole('dialog', { name: 'Where labs run' })).toContainText(
+    'This browser cannot run labs in the page.',
+  )
   expect(loaded).toEqual([])
 })

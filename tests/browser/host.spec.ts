@@ -202,6 +202,6 @@ test('[H4] a lesson whose page was opened with a host runs there, with real port
   }).toPass()
   control.close()
   await expect(page.getByRole('region', { name: 'Code', exact: true }).getByRole('alert')).toContainText(
-    'the host is gone',
+    'the host has exited',
   )
 })

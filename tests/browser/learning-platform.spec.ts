@@ -128,7 +128,10 @@ test('[K10] [K11] [K12] a lesson that is passed in one browser counts for its sh
   await fresh.setOffline(true)
   await codeArea(other.course).click()
   await other.page.keyboard.type('# written on a train')
-  await expect(barOf(other.course)).toContainText('did not receive your latest work. It cannot be reached.', SLOW)
+  await expect(barOf(other.course)).toContainText(
+    'did not receive your latest work. The platform cannot be reached.',
+    SLOW,
+  )
   await fresh.setOffline(false)
   await expect(barOf(other.course)).toContainText('Your results have now reached your learning platform.', SLOW)
   await fresh.close()
@@ -136,7 +139,9 @@ test('[K10] [K11] [K12] a lesson that is passed in one browser counts for its sh
 
 test('[K12] a package that is opened outside its platform says so', async ({ page }) => {
   await page.goto(platform.url + platform.launch)
-  await expect(barOf(page)).toContainText('Your learning platform is not connected. This page was opened outside it.')
+  await expect(barOf(page)).toContainText(
+    'Your learning platform is not connected. This page was opened outside the platform.',
+  )
 })
 
 test('[K15] through a package that opens the hosted site, the score and the work reach the platform', async ({

@@ -54,7 +54,7 @@ test.describe('a folder that faultline open serves', () => {
   test('[O5] is not for whoever has not the token', async ({ page }) => {
     await page.goto((await address()).replace(/folder=\w+/, 'folder=guessed'))
     await expect(page.getByRole('heading', { name: 'The folder could not be opened' })).toBeVisible()
-    await expect(page.getByText('does not know the token')).toBeVisible()
+    await expect(page.getByText('access token is missing or wrong')).toBeVisible()
     expect(existsSync(path.join(dir, MAIN))).toBe(true)
   })
 

@@ -3,6 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { packImage } from '../../src/publish/site/pack-image.ts'
 import { encodeXz } from '../../src/publish/site/xz.ts'
+import type { ImageManifest } from '../../src/process/image.ts'
 import { IMAGE } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
@@ -17,6 +18,9 @@ interface SandboxTests {
   hashes(seeds: readonly number[]): Promise<string[]>
   hashesOf(requests: unknown[]): Promise<string[]>
 }
+
+const hashInPage = (seeds: readonly number[]): Promise<string[]> =>
+  (globalThis as unknown as { sandboxTests: SandboxTests }).sandboxTests.hashes(seeds)
 
 /** The service imports rarely used packages of both archives. */
 const RARE = runRequest(
@@ -34,7 +38,7 @@ async function packedSite(): Promise<string> {
   return root
 }
 
-test('[L1] a sandbox that came packed over a network: a run hashes as on Node, and nothing is fetched before that no start reads', async ({
+test('[L1] [K50] a sandbox that came packed over a network: a run hashes as on Node, and nothing is fetched before that no start reads', async ({
   page,
 }) => {
   test.setTimeout(200_000)
@@ -52,12 +56,9 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
       if (request.url().includes('/sandbox/') && !isAgain && !isLaterPiece) fetched.push(name)
     })
     await page.goto(`${server.url}#/glossary`)
-    await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
-    const hashes = await page.evaluate(
-      (seeds) => (globalThis as unknown as { sandboxTests: SandboxTests }).sandboxTests.hashes(seeds),
-      SEEDS,
-    )
-    expect(hashes).toEqual(expected)
+    const code = await bundleWorker('tests/runtime/browser-entry.ts')
+    await page.addScriptTag({ content: code })
+    expect(await page.evaluate(hashInPage, SEEDS)).toEqual(expected)
     expect(fetched.slice(0, 3).sort()).toEqual(['first.xz', 'manifest.json', 'worker.js'])
     await expect.poll(() => fetched.length).toBe(6)
     expect([fetched[3], ...fetched.slice(4).sort()]).toEqual(['more.bin.xz', 'common.bin.gz', 'common.bin.gz'])
@@ -67,6 +68,15 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
     )
     expect(rare).toEqual(await hashesOfRunsInFreshThread([RARE]))
     expect(fetched.slice(6)).toEqual(['rare.zip.gz', 'cloud.zip.gz'])
+
+    // The next visit starts from the files that the first engine has unpacked.
+    const { snapshot } = JSON.parse(fs.readFileSync(path.join(IMAGE, 'manifest.json'), 'utf8')) as ImageManifest
+    const isStored = async (hash: string) => (await caches.match(`sandbox/unpacked/${hash}`)) !== undefined
+    await expect.poll(() => page.evaluate(isStored, snapshot!.sha256), { timeout: 60_000 }).toBe(true)
+    await page.reload()
+    await page.addScriptTag({ content: code })
+    expect(await page.evaluate(hashInPage, SEEDS)).toEqual(expected)
+    expect(fetched.filter((name) => name === 'first.xz')).toHaveLength(1)
   } finally {
     await server.close()
     fs.rmSync(root, { recursive: true, force: true })

@@ -65,7 +65,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
       test('a page that is not there', async ({ page }) => {
         await page.goto('./#/lesson/none')
-        await expect(page.getByRole('heading', { name: 'This lesson is not here' })).toBeVisible()
+        await expect(page.getByRole('heading', { name: 'This lesson was not found' })).toBeVisible()
         await expectNoViolations(page)
       })
 

@@ -11,25 +11,25 @@ test('[A21] [A22] [D26] a borrowed solution tests out of nothing, as the page sa
   page,
 }) => {
   await openLesson(page, './#/lesson/01-rest-apis/20-project-1')
-  const question = page.getByRole('alertdialog').filter({ hasNotText: 'Your files now have the solution' })
+  const question = page.getByRole('alertdialog').filter({ hasNotText: 'Your files now contain the solution' })
   await button(page, 'Show me how').last().click()
   await button(page, 'Not yet').click()
   await button(page, 'Show me how').last().click()
-  await expect(question).toContainText('it will not test you out of this part')
+  await expect(question).toContainText('it will not let you skip this part')
   await button(page, 'Show the solution').click()
   await button(page, 'Use this solution').click()
-  await page.getByText('Your files now have the solution').waitFor()
+  await page.getByText('Your files now contain the solution').waitFor()
   await button(page, 'Check').click()
-  await expect(page.getByText('That finishes the lesson, but does not test you out')).toBeVisible({
+  await expect(page.getByText('The lesson is finished, but you cannot skip')).toBeVisible({
     timeout: 3 * SLOW.timeout,
   })
   await button(page, 'Start over without it…').click()
-  await expect(question).toContainText('If you then pass without the solution')
+  await expect(question).toContainText('If you then pass without viewing the solution')
   await button(page, 'Reset').click()
   await button(page, 'Show me how').last().click()
   await button(page, 'Not yet').click()
   await page.goto('./#/')
-  await expect(page.getByText('You passed the test with its solution.')).toBeVisible()
+  await expect(page.getByText('You used the solution to pass the test.')).toBeVisible()
   await expect(page.getByText(/tested out/i)).toHaveCount(0)
 })
 

@@ -114,7 +114,7 @@ test('[U86] the end of a stage says what works, and leads to the next', async ({
   await step.getByRole('button', { name: 'Show me how' }).click()
   await button(page, 'Show the solution').click()
   await button(page, 'Use this solution').click()
-  await page.getByText('Your files now have the solution').waitFor()
+  await page.getByText('Your files now contain the solution').waitFor()
   await step.getByRole('button', { name: 'Check this step' }).click()
   await expect(page.getByRole('banner')).toContainText('1 of 11 checks', SLOW)
   await page.locator('[data-step=store-a-concert]').getByRole('button', { name: 'Check this step' }).click()

@@ -2,7 +2,17 @@ import fs from 'node:fs'
 import { frozen } from './fixture-site/paths.ts'
 import { expect, test, type Page } from './test.ts'
 import { withPicker } from './folder-picker.ts'
-import { editorReady, LAPTOP, openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW } from './page.ts'
+import {
+  editorReady,
+  LAPTOP,
+  openFile,
+  openLesson,
+  openPanel,
+  replaceFile,
+  servicesReady,
+  SLOW,
+  showMap,
+} from './page.ts'
 
 test.describe.configure({ timeout: 240_000 })
 const LESSON = '01-rest-apis/02-errors'
@@ -77,6 +87,7 @@ test('[U49] a request to a service that crashed on an import shows the error and
   await openFile(page, 'orders/main.py')
   await replaceFile(page, SOLUTION.replace('import BaseModel', 'import Basemodel'))
   await page.keyboard.press('ControlOrMeta+s')
+  await showMap(page)
   await expect(page.getByRole('button', { name: /^Service orders.*crashed/ })).toBeVisible(SLOW)
   await openPanel(page, 'Requests')
   await page.getByRole('button', { name: 'Send', exact: true }).click()

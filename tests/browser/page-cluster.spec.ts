@@ -17,6 +17,7 @@ import {
   replaceFile,
   servicesReady,
   SLOW,
+  showMap,
   typeAtStart,
 } from './page.ts'
 import { allowPythonHelp } from './python-help.ts'
@@ -99,7 +100,8 @@ test('[KU11] edits reach a cluster through kubectl, and its rollout can be watch
     await shot(page, 'problem')
     await replaceFile(page, FILES['k8s/api.yaml']!.replace('replicas: 3', 'replicas: 2'))
     await expect(page.getByText('k8s/api.yaml is not applied yet.')).toBeVisible()
-    await expect(page.getByText("The lab's setup has changed.")).toBeHidden()
+    await expect(page.getByText("The lab's configuration has changed.")).toBeHidden()
+    await showMap(page)
     await expect(pods(page, 'ready')).toHaveCount(3)
     await button(page, 'kubectl apply').click()
     await expect(terminal(page)).toContainText('deployment.apps/api configured')

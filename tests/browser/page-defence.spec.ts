@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import type { Challenge } from '../../src/contract/defence.ts'
 import type { Action } from '../../src/contract/review.ts'
 import type { SavedDefence } from '../../src/page/practice/defence/stores/saved-defence.ts'
+import { fixSeed } from './fix-seed.ts'
 import { frozen } from './fixture-site/paths.ts'
 import { look } from './look.ts'
 import { LAPTOP, openLesson, replaceFile, SLOW } from './page.ts'
@@ -18,18 +19,6 @@ const region = (page: Page, name: string | RegExp) => page.getByRole('region', {
 /** Nobody supervises this defence, so the browser knows the answers. */
 const readDefence = (page: Page): Promise<SavedDefence> =>
   page.evaluate((id) => JSON.parse(localStorage.getItem(`faultline:sitting:defence:${id}`)!).defence, LESSON)
-
-/** Gives the page the same ids after each load, and so the defence the same seed in each run of the test. */
-const fixSeed = (page: Page) =>
-  page.addInitScript(() => {
-    const random = crypto.getRandomValues.bind(crypto)
-    let count = 0
-    crypto.getRandomValues = (bytes) => {
-      if (!(bytes instanceof Uint8Array) || bytes.length !== 12) return random(bytes)
-      new DataView(bytes.buffer).setUint32(0, ++count)
-      return bytes
-    }
-  })
 
 async function send(page: Page, action: Action): Promise<void> {
   if (action.do !== 'send') throw new Error(`A proof in this lesson should need no “${action.do}”.`)
@@ -99,7 +88,7 @@ test('[DF10] [DF12] [DF13] [DF14] [DF16] [DF17] a learner passes, defends their 
   test.setTimeout(test.info().timeout * 6)
   await fixSeed(page)
   await page.goto(`./#/defend/${LESSON}`)
-  await expect(page.getByText('this browser has none')).toBeVisible()
+  await expect(page.getByText('this browser has no such files')).toBeVisible()
   await openLesson(page, `./#/lesson/${LESSON}`)
   await replaceFile(page, OWN)
   await page.keyboard.press('ControlOrMeta+Enter')

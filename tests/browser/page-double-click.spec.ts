@@ -1,4 +1,4 @@
-import { openLesson } from './page.ts'
+import { chooseInMenu, openLesson } from './page.ts'
 import { expect, test, type Locator, type Page } from './test.ts'
 
 const LESSON = './#/lesson/01-rest-apis/02-errors'
@@ -26,7 +26,7 @@ test('[U105] the second click of a double click does not answer the question tha
 test('[U105] nor does it choose from a list that the first has opened, or close it', async ({ page }) => {
   await page.clock.install()
   await openLesson(page, LESSON)
-  await button(page, 'Command palette').click()
+  await button(page, 'Commands').click()
   const entry = page.getByRole('menuitem').first()
   await clickAgain(entry)
   await page.mouse.move(2, 700)
@@ -49,7 +49,7 @@ test('[U105] quick clicks on one button all count', async ({ page }) => {
 
 test('[U109] a project is deleted only once that is confirmed', async ({ page }) => {
   await openLesson(page, LESSON)
-  await button(page, 'Open a copy in the playground').click()
+  await chooseInMenu(page, 'Open a copy in the playground')
   await page.getByRole('link', { name: 'Playground' }).click()
   const remove = page.getByRole('button', { name: /^Delete ./ })
   await remove.click()

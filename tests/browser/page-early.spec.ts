@@ -112,7 +112,7 @@ test('[U2] whoever leaves the text before the page has come gets the page of the
 test('[U18] a lesson carries on without a late part of its page that fails to load, and says so', async ({ page }) => {
   await page.route(/\/assets\/StepFollower-/, (route) => route.abort())
   await page.goto(LESSON)
-  await expect(page.getByText('The steps’ buttons did not load. Check your connection')).toBeVisible(SLOW)
+  await expect(page.getByText('The step buttons did not load. Check your connection')).toBeVisible(SLOW)
   await expect(page.getByTestId('editor')).toBeVisible()
 })
 

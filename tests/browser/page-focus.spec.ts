@@ -80,10 +80,10 @@ test('[DB14] [U81] the debugger names a syntax error, and a reset takes its mark
 
 test('[U108] the focus stays near a button that goes, and starts anew on another page', async ({ page }) => {
   await openLesson(page, `./#/lesson/${LESSON}`)
-  await button(page, 'Command palette').press('Enter')
+  await button(page, 'Commands').press('Enter')
   await expect(page.getByRole('searchbox')).toBeFocused()
   await page
-    .locator('[aria-label="Command palette"]:is(button)')
+    .locator('header button', { hasText: 'Commands' })
     .evaluate((one: HTMLElement) => (one.style.display = 'none'))
   await page.keyboard.press('Escape')
   await expect(page.getByRole('banner').locator('div:focus')).toHaveCount(1)

@@ -45,7 +45,7 @@ test('the first page says so if its list of lessons cannot be downloaded, and St
   await page.goto('./')
   await expect(page.getByText('The list of lessons could not be downloaded')).toBeVisible()
   await page.getByRole('button', { name: 'Start', exact: true }).click()
-  await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(3)
+  await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(4)
 })
 
 test('[K1] the handle goes to any moment of the recorded run, and back', async ({ page }) => {
@@ -165,13 +165,13 @@ test('[D26] [A19] testing out of every part ends the core path, with a certifica
   await expect(page.getByRole('heading', { name: 'You have finished the core path' })).toBeVisible()
   await expect(page.getByRole('list', { name: 'Parts' }).getByText('Tested out').first()).toBeVisible()
   await expect(
-    page.getByText(/^You have tested out of parts 1, 2, .* and 9, so your path leaves out \d+ lessons/),
+    page.getByText(/^You have tested out of parts 1, 2, .* and 9, so your path skips \d+ lessons/),
   ).toBeVisible()
   await page.goto('./')
   await expect(page.getByText(/^You have tested out of parts 1, 2/)).toBeInViewport()
   await expect(page.getByRole('region', { name: 'The incident of the day' })).toBeInViewport()
   await page.getByRole('region', { name: 'Finished' }).getByRole('link', { name: 'Your certificate' }).click()
-  await expect(page.getByRole('heading', { name: 'You have earned it' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'You have earned this certificate' })).toBeVisible()
   const says =
     /the core path of Python Microservices: .* an estimated \d+ hours.*tested out of “REST APIs with FastAPI”/
   await expect(page.getByRole('img', { name: says })).toBeVisible()

@@ -21,6 +21,8 @@ test('[K30] [K31] a small laptop has one sandbox, no Pyright during a check, and
   const mark = page.locator('.squiggly-error').first()
   await mark.waitFor(SLOW)
   expect(hasPyright(page)).toBe(true)
+  const started: string[] = []
+  page.on('worker', (worker) => started.push(worker.url()))
 
   await page.getByRole('button', { name: 'Check', exact: true }).first().click()
   await expect(
@@ -31,6 +33,8 @@ test('[K30] [K31] a small laptop has one sandbox, no Pyright during a check, and
   ).toBeVisible(SLOW)
   await expect(sandboxes(page)).toHaveCount(1)
   await expect.poll(() => hasPyright(page), SLOW).toBe(false)
+  // [Y31] Without this worker, V8 would keep Pyright's heap.
+  await expect.poll(() => started.join(), SLOW).toContain('release-memory.worker')
   await expect(page.getByRole('button', { name: 'Stop the lab' })).toBeVisible()
   await expect(mark).toBeAttached()
 

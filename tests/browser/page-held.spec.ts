@@ -27,7 +27,7 @@ test('[F37] a request that hangs names the fault that holds it, and clears it', 
 
   // This is the first request, because payments might close a kept-alive connection during the cut.
   await cut()
-  await expect(response).toContainText(`${fault} is holding this request.`, SLOW)
+  await expect(response).toContainText(`${fault} is delaying this request.`, SLOW)
   await expect(restore).toBeInViewport(WHOLE)
   await picture('waiting')
   await restore.click()
@@ -38,7 +38,7 @@ test('[F37] a request that hangs names the fault that holds it, and clears it', 
   await page.keyboard.press('Alt+Shift+2')
   await expect(status).toContainText('timed out', SLOW)
   await page.keyboard.press('Alt+Shift+1')
-  await expect(response).toContainText(`${fault} held this request.`)
+  await expect(response).toContainText(`${fault} delayed this request.`)
   expect(await violations(page)).toEqual([])
   await page.setViewportSize(PHONE)
   await expect(restore).toBeInViewport(WHOLE)

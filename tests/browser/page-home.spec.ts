@@ -3,7 +3,7 @@ import { loadLesson } from '../../src/course/lesson/load.ts'
 import { drawTasks } from '../../src/course/sitting/draw-tasks.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { violations } from './axe.ts'
-import { codeArea, editorReady, holdSandbox, LAPTOP, SLOW } from './page.ts'
+import { chooseInMenu, codeArea, editorReady, holdSandbox, LAPTOP, SLOW } from './page.ts'
 import { passedLesson, restoreResults } from './results.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -39,6 +39,7 @@ test('[D28] Start asks one question, which can be put off, and the primer is whe
   await button.click()
   await expect(page.getByRole('dialog', { name: 'How would you like to start?' }).getByRole('link')).toHaveText([
     /^The short course 10 lessons, about 5 hours/,
+    /^The on-call path \d+ lessons, about \d+ hours For working developers/,
     /^The core path \d+ lessons, about 29 hours/,
     /^The primer first About 40 minutes, then the core path .*HTTP/,
   ])
@@ -80,10 +81,10 @@ test('[D29] [D30] the next day, the first page has the next lesson, the reviews,
   )
   await expect(region(page, 'Days of study')).toContainText('1 day so far')
   await expect(page.getByRole('img', { name: 'In the last 4 weeks: 1 March 2027', exact: true })).toBeVisible()
-  await expect(region(page, 'Next milestone')).toContainText(/record of the short course.*9 lessons to go/)
+  await expect(region(page, 'Next goal')).toContainText(/record of the short course.*9 lessons to go/)
   const reviews = region(page, 'Daily review')
   await expect(reviews).toContainText(/\d items? for today/)
-  for (const name of ['Where you stopped', 'Daily review', 'Days of study', 'Next milestone'])
+  for (const name of ['Where you stopped', 'Daily review', 'Days of study', 'Next goal'])
     await expect(region(page, name)).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('slider')).toHaveCount(0)
   await expectAccessible(page)
@@ -91,7 +92,7 @@ test('[D29] [D30] the next day, the first page has the next lesson, the reviews,
   await page.getByRole('button', { name: 'Change your path' }).click()
   await page.getByRole('radio', { name: 'The whole course' }).check()
   await expect(page.getByText(/^1 of 92 lessons/)).toBeVisible()
-  await expect(region(page, 'Next milestone')).toContainText('Finish part 1')
+  await expect(region(page, 'Next goal')).toContainText('Finish part 1')
 
   const [count] = /\d+/.exec(await reviews.innerText())!
   await reviews.getByRole('link').click()
@@ -104,16 +105,17 @@ test('[D27] the short course leads across parts to a drill that it has taught, a
   await holdSandbox(page)
   await start(page, /^The short course/)
   await page.goto('./#/lesson/01-rest-apis/03-idempotent-methods')
-  await page.getByRole('button', { name: 'Next: Do not block the loop' }).click()
+  await chooseInMenu(page, 'Next: Do not block the loop')
   await expect(page.getByText('Lesson 5 of 10')).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Previous: Idempotent methods' })).toBeVisible()
+  await chooseInMenu(page, 'Previous: Idempotent methods')
+  await expect(page.getByText('Lesson 4 of 10')).toBeVisible()
 
   await restoreResults(page, shortCourse.lessons.slice(0, -1).map(passedLesson))
   await expect(page.getByRole('heading', { name: 'Next: Incident drill' })).toBeVisible()
   await page.goto('./#/record/short-course')
   await expect(page.getByRole('heading', { name: 'The short course is not finished yet' })).toBeVisible()
   await page.goto(`./#/sitting/${DRILL}`)
-  await expect(page.getByText(/only a problem for which its lessons have prepared you/)).toBeVisible()
+  await expect(page.getByText(/The problem that you get is one that its lessons cover/)).toBeVisible()
   await page.getByRole('button', { name: 'Begin' }).click()
   const stored = await page.evaluate((id) => localStorage.getItem(`faultline:sitting:${id}`), DRILL)
   const { sitting } = (await loadLesson(`${ROOT}/lessons/${DRILL}`)).lesson
@@ -129,7 +131,7 @@ test('[D27] the short course leads across parts to a drill that it has taught, a
   await expect(page.getByRole('button', { name: 'Print' })).toBeVisible()
   await page.goBack()
   await expect(region(page, 'What comes next')).toContainText(/already passed 10 of the \d+ lessons/)
-  await page.getByRole('link', { name: 'Go on with the core path' }).click()
+  await page.getByRole('link', { name: 'Continue with the core path' }).click()
   await expect(page).toHaveURL(/04-settings$/)
   await expect(page.getByText(/^Lesson 5 of \d+$/)).toBeVisible()
 })

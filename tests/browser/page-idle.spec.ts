@@ -78,6 +78,6 @@ test('[Y5] [U24] an unattended drill animates nothing, and loads only what it us
   })
   expect(await dots.jsonValue()).toEqual({ animated: 0 })
   expect(asked.filter((url) => /\/editor\/|database\.bin/.test(url))).toEqual([])
-  await codeArea(page).hover()
+  await codeArea(page).click()
   await expect(page.locator('[data-python="ready"]')).toBeVisible(SLOW)
 })

@@ -1,7 +1,7 @@
 import { serve } from '../../src/publish/site/serve.ts'
 import { violations } from './axe.ts'
 import { FIXTURE_ROOTS } from './fixture-site/paths.ts'
-import { editorReady, LAPTOP, openFile, openLesson, openPanel, PHONE, replaceFile, SLOW } from './page.ts'
+import { chooseInMenu, editorReady, LAPTOP, openFile, openLesson, openPanel, PHONE, replaceFile, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -24,7 +24,7 @@ test('[K23] a reader opens the manual, searches it, and comes back to the result
   await expect(searchField(page)).toHaveValue('--no-solutions')
 
   await searchField(page).fill('gradescope xylophone')
-  await expect(page.getByRole('main').getByRole('status')).toContainText('These come closest')
+  await expect(page.getByRole('main').getByRole('status')).toContainText('Closest matches')
   await expect(page.getByRole('main').getByRole('link').first()).toHaveText(/^Autograders/)
 
   await searchField(page).fill('<b>100% #?/')
@@ -89,7 +89,7 @@ test('the manual fits a phone, in the dark theme', async ({ page }) => {
 test('[K23] a log line and a problem link to the manual, which opens beside the lab', async ({ page }) => {
   test.slow()
   await openLesson(page)
-  await page.getByRole('button', { name: 'Open a copy in the playground' }).click()
+  await chooseInMenu(page, 'Open a copy in the playground')
   await page.getByRole('button', { name: 'Rename the project' }).waitFor()
   await editorReady(page)
   await replaceFile(page, 'print("Convert it (docs/projects/MODELS.md).")\n')

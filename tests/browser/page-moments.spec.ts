@@ -56,7 +56,9 @@ test('[U16] by keyboard alone: break, look, go back, fix, prove', async ({ page 
   await crash()
   await page.getByRole('button', { name: 'Send again' }).press('Enter')
   await expect(page.getByRole('heading', { name: '200 OK' })).toBeVisible(SLOW)
-  await expect(page.getByText(/GET \/orders\/o-1 to orders: 200 OK now, 500 Internal Server Error there/)).toBeVisible()
+  await expect(
+    page.getByText(/GET \/orders\/o-1 to orders: 200 OK now, 500 Internal Server Error originally/),
+  ).toBeVisible()
   await page.getByRole('button', { name: 'Bring it back' }).focus()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { name: '500 Internal Server Error' })).toBeVisible(SLOW)

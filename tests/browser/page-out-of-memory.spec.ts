@@ -27,7 +27,7 @@ test('[K26] after a crash, a new tab has the last key, says what happened, and o
 
   const next = await context.newPage()
   await openLesson(next, LESSON)
-  await expect(bar(next)).toContainText('This page ended unexpectedly')
+  await expect(bar(next)).toContainText('This page crashed')
   await expect(code(next)).toContainText('just_before_the_crash')
   expect(await violations(next)).toEqual([])
   await shot(next, 'crashed')
@@ -116,14 +116,18 @@ async function killSandbox(page: Page, deviceMemory: number) {
   await crash(page, page.mainFrame().childFrames()[0]!)
   return {
     text: () => evaluate('document.body.innerText'),
+    map: () =>
+      evaluate(`[...document.querySelectorAll('[data-testid=map-node][title]')].map((one) => one.title).join()`),
     check: () => evaluate(`[...document.querySelectorAll('button')].find((one) => one.innerText === 'Check').click()`),
   }
 }
 
-test('[K26] a killed sandbox is reported, and a new one takes its place', async ({ page }) => {
-  const { text, check } = await killSandbox(page, 8)
-  await expect.poll(text).toContain('The browser ended the sandbox, probably')
+test('[K26] [K42] a killed sandbox is reported, and a new one takes its place', async ({ page }) => {
+  const { text, map, check } = await killSandbox(page, 8)
+  await expect.poll(text).toContain('The browser stopped the sandbox, probably')
   await expect.poll(text).toContain('The lab stopped: This is not caused by your code.')
+  await expect.poll(map).toBe('orders: not started')
+  expect(await text()).toContain('The lab is not running.')
   await check()
   await expect.poll(text, SLOW).toMatch(/of \d+ checks pass/)
 })

@@ -113,7 +113,7 @@ test('[V1] [V2] a service\u2019s own page: styles, scripts, forms, live connecti
     return route.abort()
   })
   await open(page, 'orders:8001/away')
-  await expect(page.getByText('The page has gone elsewhere')).toBeVisible(SLOW)
+  await expect(page.getByText('The page was redirected')).toBeVisible(SLOW)
   expect(asked).toEqual([])
   await open(page, 'http://nobody:1/')
   await expect(page.getByText('The page did not load')).toBeVisible(SLOW)

@@ -24,7 +24,7 @@ async function look(page: Page, name: string): Promise<void> {
 /** Makes moves by keyboard that do not reach the goal. */
 async function miss(page: Page, ...moves: string[]): Promise<void> {
   for (const name of moves) await button(page, name).press('Enter')
-  await expect(page.getByText('The goal is not reached yet.')).toBeVisible(SLOW)
+  await expect(page.getByText('You have not reached the goal yet.')).toBeVisible(SLOW)
 }
 
 test('[RV9] [RV10] [RV12] a visitor makes it charge twice in their own way, and shares the moves', async ({ page }) => {
@@ -90,7 +90,7 @@ test('[RV12] a link with other moves or another puzzle says so, and shows none o
   await expect(page.getByText('free money')).toHaveCount(0)
   await expect(button(page, 'Order one teapot')).toBeVisible()
   await page.goto('./#/puzzles/nothing')
-  await expect(page.getByRole('heading', { name: 'This puzzle is not here' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'This puzzle was not found' })).toBeVisible()
 })
 
 test("[RV11] after its hints, each puzzle's solution reaches the goal in the page too", async ({ page }) => {

@@ -1,3 +1,4 @@
+import { UNUSED_MS } from '../../src/page/editor/python/on-demand.ts'
 import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 import { code, codeArea, editorReady, LESSON, openLesson, PHONE, replaceFile, servicesReady, SLOW } from './page.ts'
@@ -76,6 +77,70 @@ test('[Y1] [Y2] completes, explains, checks and formats Python, and leads into a
   // The cursor has not moved.
   await page.keyboard.press('F12')
   await expect(code(page)).toContainText('class FastAPI', SLOW)
+})
+
+test('[Y2] [Y7] shows a warning of Ruff’s', async ({ page }) => {
+  await openLesson(page)
+  await replaceFile(page, 'def add(item, to=[]): return to')
+  await expect(page.getByTestId('editor').locator('.squiggly-warning')).toHaveCount(1, SLOW)
+  await page.keyboard.press('Alt+F8')
+  await expect(page.locator('.marker-widget')).toContainText('mutable data structures')
+})
+
+const hasWorker = (page: Page, name: string) => page.workers().some((worker) => worker.url().includes(name))
+
+/** Runs in the page. An event makes the timers of this length due. Playwright's clock would break Monaco's keys. */
+function offerToSkipTimers(length: number): void {
+  const [set, clear] = [window.setTimeout, window.clearTimeout]
+  const waiting = new Map<number, () => void>()
+  Object.assign(window, {
+    setTimeout(action: () => void, ms?: number, ...given: unknown[]) {
+      const id = set(action, ms, ...given)
+      if (ms === length) waiting.set(id, action)
+      return id
+    },
+    clearTimeout(id: number) {
+      waiting.delete(id)
+      clear(id)
+    },
+  })
+  addEventListener('skip-timers', () => {
+    for (const [id, action] of waiting) {
+      clearTimeout(id)
+      action()
+    }
+  })
+}
+
+test('[Y30] [Y31] [Y32] Pyright runs only while it is used, its marks stay, and a completion waits for it', async ({
+  page,
+}) => {
+  test.slow()
+  const asked: string[] = []
+  page.on('request', (request) => asked.push(request.url()))
+  await page.addInitScript(offerToSkipTimers, UNUSED_MS)
+  await openLesson(page)
+  await page.getByRole('button', { name: 'Run', exact: true }).first().click()
+  await servicesReady(page, 'orders')
+  await page.getByRole('button', { name: 'Stop the lab' }).click()
+  await page.evaluate(() => new Promise((idle) => requestIdleCallback(idle)))
+  expect(asked.filter((url) => url.includes('/editor/'))).toEqual([])
+
+  await replaceFile(page, `${MAIN}missing\n`)
+  await page.keyboard.type('Order.model_du')
+  await expect(list(page).getByText('model_dump', { exact: true })).toBeVisible(SLOW)
+  await replaceFile(page, `${MAIN}missing\n`)
+  const problems = page.getByRole('button', { name: '1 problem' })
+  await expect(problems).toBeVisible(SLOW)
+
+  await expect(async () => {
+    await page.evaluate(() => dispatchEvent(new Event('skip-timers')))
+    expect(hasWorker(page, 'server.worker') || hasWorker(page, 'ruff')).toBe(false)
+  }).toPass(SLOW)
+  await expect(errors(page)).toHaveCount(1)
+  await expect(problems).toBeVisible()
+  await page.keyboard.type('app.include_')
+  await expect(list(page).getByText('include_router', { exact: true })).toBeVisible(SLOW)
 })
 
 test('[Y4] marks an exception at its line until the line changes', async ({ page }) => {

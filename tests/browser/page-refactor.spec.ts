@@ -127,7 +127,7 @@ test('[U55] references and renaming reach a file that is not open, and a bad nam
   await expect.poll(() => textOf(page)).toBe('def amount():\n    return 1\n\n\nprint\namount')
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('F2')
-  await expect(page.getByTestId('editor').getByText('Only names that your own files define')).toBeVisible()
+  await expect(page.getByTestId('editor').getByText('only names that are defined in your own files')).toBeVisible()
   await openFile(page, 'orders/report.py')
   await expect.poll(() => textOf(page)).toBe('from prices import amount\n\nprint(amount())\n')
   await openFile(page, 'compose.yaml')

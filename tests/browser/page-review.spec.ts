@@ -88,7 +88,7 @@ test('[RV4] [RV13] a learner points to a bug and proves it, approves another and
   await look(page, 'done')
 })
 
-test('[RV8] a proof says when a service has not come back, and succeeds once it has', async ({ page }) => {
+test('[RV8] a proof says when a service has not recovered, and succeeds once it has', async ({ page }) => {
   test.slow()
   await restore(page, '03-event-driven/04-outbox', [
     '1 again pull take-entries-out-of-the-outbox-in-one-query',
@@ -101,13 +101,13 @@ test('[RV8] a proof says when a service has not come back, and succeeds once it 
   for (const name of [cut, 'Place o-1', 'Wait 1 s', 'Crash and restart orders', cut, 'All parcels'])
     await button(page, name).click()
   await expect(page.getByText(/^No difference/)).toBeVisible(SLOW)
-  await expect(page.getByText(/^orders has not come back in either lab.*KafkaConnectionError/)).toBeVisible()
+  await expect(page.getByText(/^orders has not recovered in either lab.*KafkaConnectionError/)).toBeVisible()
   await expect(page.getByRole('group', { name: 'orders', exact: true })).toContainText('down')
   await look(page, 'down')
 
   for (const name of ['Crash and restart orders', 'Wait 5 s']) await button(page, name).click()
   await expect(page.getByRole('region', { name: 'You found the bug, and proved it' })).toBeVisible(SLOW)
-  await expect(page.getByText('has not come back')).toBeHidden()
+  await expect(page.getByText('has not recovered')).toBeHidden()
 })
 
 test('[RV5] a question comes back the next day if its first answer was wrong', async ({ page }) => {
@@ -132,7 +132,7 @@ test('[RV5] a question comes back the next day if its first answer was wrong', a
   await expect(page.getByText('1 of 1')).toBeVisible()
   await expect(page.locator('.callout-title')).toHaveText(title)
   await page.locator(right).press('Enter')
-  await expect(page.getByText('Right. It will come back')).toBeVisible()
+  await expect(page.getByText('Correct. You will be asked again')).toBeVisible()
   await expect(page.locator('.choice[open]')).toHaveCount(1)
   await look(page, 'question')
 })

@@ -1,5 +1,6 @@
 import { expect, test, type Locator, type Page } from './test.ts'
 import {
+  chooseInMenu,
   chooseLayout,
   code,
   codeArea,
@@ -57,7 +58,8 @@ test('[U50] Write shows 24 lines, and the lab rises only while the learner turns
   expect(await panelHeight()).toBeGreaterThan(220)
   await codeArea(page).click()
   await expect.poll(() => lineCount(page)).toBeGreaterThanOrEqual(24)
-  await expect(page.getByRole('heading', { name: /^\d{3} / })).toBeInViewport()
+  await expect(page.getByRole('heading', { name: /^\d{3} / })).toBeInViewport({ ratio: 1 })
+  await expect(page.getByTestId('response-body')).toBeInViewport({ ratio: 1 })
 
   await page.keyboard.press('Alt+r')
   await expect.poll(panelHeight).toBeGreaterThan(220)
@@ -157,6 +159,7 @@ test('[U25] the layout follows the exercise, until the learner chooses one', asy
 test('[U26] each part can be enlarged, and a link to a hidden part gives the room back', async ({ page }) => {
   await holdSandbox(page)
   await openLesson(page)
+  await page.getByRole('button', { name: 'Show map' }).click()
   const parts = { code: editor(page), map: map(page), panel: page.getByRole('tabpanel') }
   for (const [name, part] of Object.entries(parts)) {
     await page.getByRole('button', { name: `Enlarge the ${name}` }).click()
@@ -199,7 +202,7 @@ for (const [lesson, address] of Object.entries({ 'two services': LESSON, 'a brok
       window.requestIdleCallback = (...args) => (void idle.then(() => request(...args)), 0)
     })
     await page.goto(address)
-    await expect(tabs(page)).toBeVisible()
+    await openPanel(page, 'Requests')
     const getRow = async () => [(await boxOf(tabs(page))).x, await tabs(page).getByRole('tab').allTextContents()]
     const service = map(page).getByRole('button', { name: /^Service / })
     await expect(service).toHaveCount(0)
@@ -225,11 +228,17 @@ test('`openPanel` follows a tab that moves into the menu just before the click',
 
 test('[U28] the first lesson has neither a seed nor a choice of place, and a later one has both', async ({ page }) => {
   await holdSandbox(page)
-  const controls = [page.getByRole('textbox', { name: 'seed' }), page.getByRole('button', { name: /^Labs run/ })]
+  const controls = [page.getByLabel('seed', { exact: true }), page.getByRole('menuitem', { name: 'Where labs run' })]
+  const menu = page.getByRole('button', { name: 'Menu', exact: true })
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
   await expect(page.getByRole('region', { name: 'Virtual time' })).toBeVisible()
+  await menu.click()
+  await expect(page.getByRole('menuitem', { name: 'Keyboard shortcuts' })).toBeVisible()
   for (const control of controls) await expect(control).toHaveCount(0)
+  await page.keyboard.press('Escape')
   await page.goto('./#/lesson/04-resilience/02-retries')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Retry')
+  await menu.click()
   for (const control of controls) await expect(control).toBeVisible()
 })
 
@@ -238,7 +247,7 @@ test('a phone has the outline, which leads from the lab to its place in the text
   await page.setViewportSize(PHONE)
   await page.goto(LESSON)
   await page.getByRole('button', { name: 'Lab', exact: true }).click()
-  await page.getByRole('button', { name: 'In this lesson' }).click()
+  await page.getByRole('button', { name: 'Contents' }).click()
   const last = page.getByRole('menuitem').last()
   const title = (await last.innerText()).trim()
   await last.click()
@@ -250,4 +259,84 @@ test('the terminal takes what is typed once its tab is pressed', async ({ page }
   await openPanel(page, 'Terminal')
   await page.keyboard.type('help\n')
   await expect(page.getByRole('log', { name: 'Terminal' })).toContainText('restart PROCESS')
+})
+
+test('a command that is begun while the terminal loads can be finished once it has', async ({ page }) => {
+  const loading = Promise.withResolvers<void>()
+  await page.route('**/assets/TerminalPanel-*.js', (route) => loading.promise.then(() => route.continue()))
+  await openLesson(page)
+  await openPanel(page, 'Terminal')
+  await page.keyboard.type('he')
+  loading.resolve()
+  await expect(page.getByRole('textbox', { name: 'terminal, command' })).toBeFocused()
+  await page.keyboard.type('lp\n')
+  await expect(page.getByRole('log', { name: 'Terminal' })).toContainText('restart PROCESS')
+})
+
+const PRIMARY = 'button[class*=primary]'
+
+test('[U125] a milestone opens with Run as its one main action, one Check, and a header in words', async ({ page }) => {
+  await holdSandbox(page)
+  await openLesson(page, './#/lesson/02-one-to-many/20-project-2')
+  await page.getByRole('navigation', { name: 'Current step' }).waitFor()
+  await expect(page.locator(PRIMARY).filter({ visible: true })).toHaveText(['Run'])
+  await expect(page.getByRole('button', { name: /^Check( step|$)/ })).toHaveCount(1)
+  const labels = await page.getByRole('banner').getByRole('button').allInnerTexts()
+  expect(labels).toEqual(['Contents', 'Write', 'Watch', 'Run', 'Commands', 'Menu'])
+  await page.getByRole('button', { name: 'Choose what to test' }).click()
+  await expect(page.getByRole('menuitem')).toHaveText([/^Check step 1/, /^Check the whole lesson/])
+  await page.keyboard.press('Escape')
+  const address = page.getByRole('textbox', { name: 'Address' })
+  expect(await address.evaluate((field) => field.scrollWidth - field.clientWidth)).toBe(0)
+
+  const { x } = await boxOf(page.getByRole('tab', { name: 'Traces' }))
+  await expect(map(page)).toBeHidden()
+  await page.getByRole('button', { name: 'Show map' }).click()
+  await expect(map(page)).toBeVisible()
+  expect((await boxOf(page.getByRole('tab', { name: 'Traces' }))).x).toBe(x)
+})
+
+test('[U125] [U126] a failed Check opens the failure of the earliest step, and another on a click', async ({
+  page,
+}) => {
+  await page.goto('./#/lesson/04-resilience/02-retries')
+  await page.getByRole('button', { name: 'Check', exact: true }).click()
+  await expect(page.getByText('3 of 9 checks pass').first()).toBeVisible(SLOW)
+  const failures = page.locator('[data-testid=check-result][data-outcome=failed]')
+  const open = failures.filter({ has: page.getByRole('button', { name: 'Show the hint' }) })
+  await expect(failures.getByText(/^step \d+$/)).toHaveText(['step 3', 'step 4', 'step 6', 'step 8', 'step 10'])
+  await expect(open).toContainText('The waits between attempts grow exponentially')
+  await expect(failures.getByRole('button')).toHaveCount(4)
+  await expect(page.locator(PRIMARY).filter({ visible: true })).toHaveText(['Show the hint'])
+  await failures.getByRole('heading', { name: 'A declined card' }).click()
+  await expect(open).toHaveCount(1)
+  await expect(open).toContainText('A declined card')
+
+  await chooseLayout(page, 'Write')
+  await expect(page.getByRole('region', { name: 'Last failure' })).toContainText('declined the card')
+})
+
+test('[U27] [U82] charts take the room of a large map, until the learner asks for the map', async ({ page }) => {
+  await holdSandbox(page)
+  await openLesson(page, './#/lesson/05-observability/20-project-5')
+  await chooseLayout(page, 'Watch')
+  await expect(
+    map(page)
+      .getByRole('button', { name: /^Service / })
+      .first(),
+  ).toBeVisible()
+  const { x, y } = await boxOf(tabs(page))
+  await openPanel(page, 'Metrics')
+  await expect(map(page)).toBeHidden()
+  expect((await boxOf(page.getByRole('tabpanel'))).height).toBeGreaterThan(560)
+  expect(await boxOf(tabs(page))).toMatchObject({ x, y })
+  await page.getByRole('button', { name: 'Show map' }).click()
+  await openPanel(page, 'Traces')
+  await expect(map(page)).toBeVisible()
+})
+
+test('[U70] the arrow on Check runs the checks of the current step alone', async ({ page }) => {
+  await openLesson(page, './#/lesson/02-one-to-many/20-project-2')
+  await chooseInMenu(page, 'Check step 1', 'Choose what to test')
+  await expect(page.getByText('These are only the checks of “Start a second service”.')).toBeVisible(SLOW)
 })

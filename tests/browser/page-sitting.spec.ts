@@ -114,13 +114,15 @@ test('[Z4] [Z5] [Z6] a drill: mail, repair, report, result, point of no return, 
   expect(await violations(page)).toEqual([])
 
   await page.getByRole('tab', { name: 'Report' }).click()
-  await page.getByLabel('Which service caused it?').selectOption(task.report!.service)
+  await page.getByLabel('Which service caused the incident?').selectOption(task.report!.service)
   for (const field of await page.getByRole('tabpanel', { name: 'Report' }).getByRole('textbox').all())
     await field.fill('This is <b>my</b> own sentence.')
   await handIn(page)
   await expect(page.getByText('Passed', { exact: true })).toBeVisible()
   await expect(page.getByText('This is <b>my</b> own sentence.')).toHaveCount(4)
-  await expect(page.getByText('Until this moment, a repair would have spared every customer.')).toBeVisible(LONG)
+  await expect(
+    page.getByText('If you had fixed the problem by this moment, no customer would have been let down.'),
+  ).toBeVisible(LONG)
   expect(await violations(page)).toEqual([])
   await page.getByRole('button', { name: /You deployed/ }).click()
   await expect(page.getByRole('tab', { name: /^Events/ })).toHaveAttribute('aria-selected', 'true')
@@ -240,7 +242,7 @@ test('[Z8] the incident of the day on a phone: a pause hides it, and its line ha
   await button(page, 'Copy with a replay').click()
   await expect(page.getByText('Copied.')).toBeVisible(LONG)
   const [line, link] = (await page.evaluate(() => navigator.clipboard.readText())).split('\n')
-  expect(line).toMatch(/^Faultline 2027-03-01 [🟩🟨🟥]+ not repaired, \d+ customers let down$/u)
+  expect(line).toMatch(/^Faultline 2027-03-01 [🟩🟨🟥]+ not repaired, \d+ customers affected$/u)
   await page.goto(link!)
   await expect(page.getByText(/This is an exact replay/)).toBeVisible(LONG)
   await page.goto('./#/progress')

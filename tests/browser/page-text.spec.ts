@@ -34,7 +34,7 @@ test('[D1] an exercise ticks itself, says so, and stays ticked', async ({ page }
   await expect(exercise(page, 'Slow it down').getByRole('img', { name: 'To do' })).toBeVisible()
   await exercise(page, 'Slow it down').getByRole('link', { name: 'Slow payments down' }).click()
   await expect(exercise(page, 'Slow it down').getByRole('img', { name: 'Done' })).toBeVisible(SLOW)
-  await page.getByRole('button', { name: 'In this lesson' }).click()
+  await page.getByRole('button', { name: 'Contents' }).click()
   await expect(page.getByRole('menuitem', { name: /^Done: A text with everything.*you are here/ })).toBeVisible()
 })
 
@@ -43,7 +43,7 @@ test("[D3] a prediction is compared with what the learner's own files do", async
   const prediction = text(page).getByRole('group').filter({ hasText: 'Payments takes 3 s' })
   await prediction.getByRole('link', { name: 'The order, late' }).focus()
   await page.keyboard.press('Enter')
-  await expect(prediction.getByRole('status')).toContainText('Not as you expected. orders returned 500', SLOW)
+  await expect(prediction.getByRole('status')).toContainText('Not what you expected. orders returned 500', SLOW)
   await expect(prediction.getByText('Nothing caught the exception.')).toBeVisible()
   await expect(prediction.getByText('It waited.')).toBeHidden()
   await prediction.getByRole('button', { name: /^Show the moment/ }).click()
@@ -103,7 +103,8 @@ test('[D6] on paper the text stands alone, whole and unfolded', async ({ page })
 test('[D7] a failed check can be copied for an assistant, and a report shows all that it holds', async ({ page }) => {
   await openLesson(page)
   await page.getByRole('button', { name: 'Check', exact: true }).first().click()
-  await page.getByRole('button', { name: 'Copy for your assistant' }).click(SLOW)
+  await page.getByRole('button', { name: 'Other help' }).click(SLOW)
+  await page.getByRole('menuitem', { name: 'Copy a question for an AI assistant' }).click()
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toContain('orders took 5 s, expected at most 1 s')

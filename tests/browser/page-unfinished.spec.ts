@@ -28,7 +28,10 @@ test('[U114] the first page and Progress show edited lessons and a running exam,
 
   await page.goto('./#/')
   const rows = region(page, 'Unfinished').getByRole('listitem')
-  await expect(rows).toHaveText([/Paused, with 2:00:00 left.*by itself in 10:00/, /Validation and errors.*not checked/])
+  await expect(rows).toHaveText([
+    /Paused, with 2:00:00 left.*automatically in 10:00/,
+    /Validation and errors.*not checked/,
+  ])
   await expect(region(page, 'Where you stopped')).toContainText('A timeout for every call')
   await expect(page.getByRole('link', { name: /^Started: A timeout for every call/ })).toBeAttached()
   await look(page, 'home')
@@ -58,7 +61,7 @@ test('[Z20] [Z21] a drill stays paused after a reload, and its report names shor
   await page.getByRole('tab', { name: 'Report' }).click()
   const report = page.getByRole('tabpanel', { name: 'Report' })
   await report.getByRole('textbox').first().fill('It was slow.')
-  await expect(report.getByText('This line counts once it has 4 words.')).toBeVisible()
+  await expect(report.getByText('This answer needs at least 4 words to count.')).toBeVisible()
   expect(await violations(page)).toEqual([])
   await page.screenshot({ path: test.info().outputPath('report.png') })
   await button(page, 'Hand in…').click()

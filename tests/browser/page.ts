@@ -42,8 +42,13 @@ export async function holdSandbox(within: Pick<Page | BrowserContext, 'route'>):
 /** Python starts slowly while other tests keep the machine busy. */
 export const SLOW = { timeout: 90_000 }
 
+/** Brings the map back if typing has folded it away. A click from a script leaves the focus in the editor. */
+export const showMap = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'Show map' }).evaluateAll((all: HTMLElement[]) => all[0]?.click())
+
 /** Waits until the map shows these services as ready, or as healthy if they have a health check. */
 export async function servicesReady(page: Page, ...services: string[]): Promise<void> {
+  await showMap(page)
   for (const service of services)
     await page.getByRole('button', { name: new RegExp(`^(Service|Function) ${service}.*\\b(ready|healthy)`) }).waitFor()
 }
@@ -74,6 +79,12 @@ export async function openPanel(page: Page, title: string): Promise<void> {
   await selected.or(item).first().waitFor()
   if (!(await selected.isVisible())) await item.click()
   await selected.waitFor()
+}
+
+/** Chooses an entry of the header's menu, or of the menu that another button opens. */
+export async function chooseInMenu(page: Page, name: string | RegExp, menu = 'Menu'): Promise<void> {
+  await page.getByRole('button', { name: menu, exact: true }).click()
+  await page.getByRole('menuitem', { name }).click()
 }
 
 /** Opens a file of the project through the palette. */

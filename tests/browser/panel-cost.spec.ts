@@ -33,7 +33,7 @@ for (const theme of ['light', 'dark']) {
     test(`axe finds nothing in the bill, ${theme}, ${size.width} px`, async ({ page }) => {
       await page.setViewportSize(size)
       await open(page, `theme=${theme}`)
-      await page.getByText(/^Prices of/).click()
+      await page.getByText(/^Prices as of/).click()
       await expect(page.getByRole('link', { name: '$0.20 per million requests' })).toBeVisible()
       const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
       expect(

@@ -111,7 +111,7 @@ test('[J42] what a query returns stays text', async ({ page }) => {
 test('[J42] a query that waits says for whom, and can be cancelled', async ({ page }) => {
   await open(page)
   await ask(page, 'update stock set n = 1')
-  await page.getByRole('button', { name: 'Who holds it?' }).click()
+  await page.getByRole('button', { name: 'Who holds the lock?' }).click()
   const waits = page.getByRole('list', { name: 'Waiting for a lock' })
   await expect(waits.getByRole('listitem').first()).toContainText(
     /stock has waited .* for a row of stock.*behind orders, whose last statement was:UPDATE stock SET n = n - \$1/,

@@ -80,7 +80,7 @@ test('[U21] by keyboard: an entry, its fields, and the line as it was written', 
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
   await details(page).getByRole('button', { name: 'Copy' }).press('Enter')
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(LINES[1])
-  await details(page).getByRole('button', { name: 'Leave out entries with this request_id' }).press('Enter')
+  await details(page).getByRole('button', { name: 'Exclude entries with this request_id' }).press('Enter')
   await expect(field(page)).toHaveValue('-request_id=r-1')
   await expect(details(page)).toHaveCount(0)
 })

@@ -31,6 +31,7 @@ test.use({ viewport: LAPTOP })
 test('[U32] [U33] the map is whole in both layouts, zooms and pans, and leads to code and panels', async ({ page }) => {
   await page.goto(ALERTS)
   await chooseLayout(page, 'Write')
+  await page.getByRole('button', { name: 'Show map' }).click()
   await expectWholeMap(page, 7)
   expect((await boxOf(page.getByRole('tabpanel'))).width).toBeGreaterThanOrEqual(480)
   await chooseLayout(page, 'Watch')

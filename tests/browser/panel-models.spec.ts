@@ -109,7 +109,7 @@ test('[I12] charts are read with the arrow keys, and their tables return to a mo
   await expect(errors).toHaveAttribute('aria-valuetext', /: version 1 \d.* min, version 2 \d.* min$/)
   await page.getByRole('button', { name: 'Show tables' }).click()
   const row = page
-    .getByRole('group', { name: 'delivery-time: which version answers' })
+    .getByRole('group', { name: 'delivery-time: which version responds' })
     .getByRole('row', { name: /^00:50\.000 100 % 0 %/ })
   await row.getByRole('button').click()
   expect(await page.evaluate(() => window.stores.ui.getState().cursor)).toBe(50e9)
@@ -120,7 +120,7 @@ test('[I12] a version is chosen for its drift and its card', async ({ page }) =>
   await expect(page.getByText('It has never seen an order from a village')).toBeAttached()
   await versions(page).getByRole('button', { name: '1' }).click()
   await expect(page.getByRole('heading', { name: 'Drift from the training data of version 1' })).toBeAttached()
-  await expect(page.getByText(/^large distance_km has moved most/)).toBeAttached()
+  await expect(page.getByText(/^large distance_km has drifted most/)).toBeAttached()
   await expect(page.getByText('It has never seen an order from a village')).toHaveCount(0)
 })
 

@@ -1,3 +1,4 @@
+import { chooseInMenu } from './page.ts'
 import type { LessonStores } from '../../src/page/lab/stores/lesson-stores.ts'
 import { serveHarness } from '../page/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
@@ -224,7 +225,7 @@ test('the form arms any fault, and says which field is wrong', async ({ page }) 
   await form.getByLabel('In', { exact: true }).selectOption('payments')
   await form.getByLabel('Occurrence').fill('3')
   await form.getByRole('button', { name: 'Inject' }).click()
-  await expect(form.getByRole('alert')).toHaveText('At is missing: nth and side are about an event.')
+  await expect(form.getByRole('alert')).toHaveText('At is missing: nth and side need an event to refer to.')
   await form.getByLabel('At', { exact: true }).selectOption({ label: 'a request to it' })
   await form.getByRole('button', { name: 'Inject' }).click()
   await expect(page.getByRole('region', { name: 'Active faults' })).toContainText(
@@ -382,7 +383,7 @@ test('arrow keys walk through the run and End comes back', async ({ page }) => {
   await page.keyboard.press('Home')
   await expect(page.getByText('No output yet')).toBeVisible()
   await page.getByRole('button', { name: /^Service orders/ }).click()
-  await expect(page.getByText('You are looking at the past. Go back to now first.')).toBeVisible()
+  await expect(page.getByText('You are viewing an earlier moment. Go back to now first.')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Crash' })).toBeDisabled()
   await page.keyboard.press('Escape')
   await strip.press('End')
@@ -403,11 +404,11 @@ test('a failed check leads to the moment in its own world', async ({ page }) => 
 
 test('[E9] the point of no return of a failed check stands in it, and leads to its event', async ({ page }) => {
   await open(page, 'panel=checks&events=900&atonce=300&pace=paused&check=yes')
-  await page.getByRole('button', { name: 'Find the point of no return' }).click()
+  await chooseInMenu(page, 'Find the point of no return', 'Other help')
   await expect(page.getByRole('heading', { name: 'Point of no return' })).toBeVisible()
   await expect(
     page.getByText(
-      'payments received POST /charges from orders. Until then, sending requests one at a time would have been enough.',
+      'payments received POST /charges from orders. Until then, sending requests one at a time would have prevented the failure.',
     ),
   ).toBeVisible()
   await page.getByRole('button', { name: /^Show it in the log/ }).click()

@@ -11,7 +11,8 @@ async function startFrom(page: Page, template: string): Promise<void> {
 }
 
 async function openDialog(page: Page, name: string) {
-  await addSection(page).getByRole('button', { name, exact: true }).click()
+  await addSection(page).getByRole('button', { name: 'Add a service, database or broker' }).click()
+  await page.getByRole('menuitem', { name: name.replace(/^Add (a )?/, '') }).click()
   return page.getByRole('dialog', { name })
 }
 

@@ -141,7 +141,7 @@ test('[PG12] a pasted address meets the rate limit, and needs CORS', async ({ pa
 
   Object.assign(github, { hasCors: true, remaining: 0 })
   await button(page, 'Try again').click()
-  await expect(failure).toContainText(/The limit resets at \d\d:\d\d.*Download ZIP/)
+  await expect(failure).toContainText(/It resets at \d\d:\d\d.*Download ZIP/)
   expect(await violations(page)).toEqual([])
 
   github.remaining = 2

@@ -9,7 +9,8 @@ const region = (page: Page, name: string) => page.getByRole('region', { name, ex
 const shot = (page: Page, name: string) => page.screenshot({ path: test.info().outputPath(`${name}.png`) })
 
 async function add(page: Page, name: string): Promise<void> {
-  await button(region(page, 'Add'), name).click()
+  await button(region(page, 'Add'), 'Add a service, database or broker').click()
+  await page.getByRole('menuitem', { name: name.replace('Add ', '') }).click()
   await button(page.getByRole('dialog', { name }), 'Add').click()
 }
 
@@ -24,7 +25,7 @@ async function build(page: Page): Promise<void> {
 }
 
 async function usePackage(page: Page): Promise<void> {
-  await page.getByRole('combobox', { name: 'Service that gets the package' }).selectOption('api')
+  await page.getByRole('combobox', { name: 'Service to add the package to' }).selectOption('api')
   await page.getByRole('textbox', { name: 'Add a package' }).fill('greeter')
   await page.keyboard.press('Enter')
   await button(page, 'Install').click()

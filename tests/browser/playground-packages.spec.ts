@@ -4,6 +4,7 @@ import { violations } from './axe.ts'
 import { withPicker } from './folder-picker.ts'
 import { greeter, test, useIndex } from './package-index.ts'
 import {
+  chooseInMenu,
   code,
   editorReady,
   LAPTOP,
@@ -64,7 +65,7 @@ test('[PG14] [PG16] a project installs a package, keeps it, and shares the same 
 }) => {
   await allowPythonHelp(page)
   await openLesson(page)
-  await button(page, 'Open a copy in the playground').click()
+  await chooseInMenu(page, 'Open a copy in the playground')
   await section(page).waitFor()
   await servicesReady(page, 'orders')
   await addPackage(page, 'greeter')

@@ -56,7 +56,7 @@ test('[PG22] a run replays with a stand-in for its secret', async ({ page, conte
   await expect(page.getByText(/^200 OK/).first()).toBeVisible(SLOW)
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await button(page, 'Copy a link to this moment').click()
-  await expect(page.getByRole('dialog', { name: 'Put your secrets into this link?' })).toContainText('API_KEY')
+  await expect(page.getByRole('dialog', { name: 'Include your secrets in this link?' })).toContainText('API_KEY')
   expect(await violations(page)).toEqual([])
   await shoot(page, 'question')
   await button(page, 'Leave them out').click()
@@ -64,5 +64,8 @@ test('[PG22] a run replays with a stand-in for its secret', async ({ page, conte
   const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(contentOf(link)).not.toContain(SECRET)
   await page.goto(link)
-  await expect(page.getByRole('region', { name: 'Shared run' })).toContainText('This is a replay with stand-ins', SLOW)
+  await expect(page.getByRole('region', { name: 'Shared run' })).toContainText(
+    'This is a replay with placeholders',
+    SLOW,
+  )
 })

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { violations } from './axe.ts'
-import { code, editorReady, LAPTOP, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { chooseInMenu, code, editorReady, LAPTOP, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -13,7 +13,7 @@ const TITLE = 'A timeout for every call'
 async function copyLesson(page: Page): Promise<void> {
   await openLesson(page)
   await typeAtStart(page, '# from the lesson\n')
-  await page.getByRole('button', { name: 'Open a copy in the playground' }).click()
+  await chooseInMenu(page, 'Open a copy in the playground')
   await page.getByRole('button', { name: 'Rename the project' }).waitFor()
   await editorReady(page)
 }

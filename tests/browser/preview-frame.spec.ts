@@ -65,7 +65,7 @@ for (const [name, body, arrives] of [
     await expect(address(page)).toHaveValue(`http://orders:8001${arrives}`)
     await page.getByRole('button', { name: 'Back', exact: true }).click()
     await expect(frame(page).getByRole('button', { name: 'Go' })).toBeVisible()
-    await expect(page.getByText('The page has gone elsewhere')).toHaveCount(0)
+    await expect(page.getByText('The page was redirected')).toHaveCount(0)
   })
 }
 
@@ -81,14 +81,14 @@ test('[V2] a way out that cannot be followed is said, with the way back; what lo
     'GET /': html("<button onclick=\"window['loc' + 'ation'].href = 'data:text/html,<h1>Elsewhere</h1>'\">Go</button>"),
   })
   await clickInFrame(frame(page).getByRole('button', { name: 'Go' }))
-  await expect(page.getByText('The page has gone elsewhere')).toBeVisible()
+  await expect(page.getByText('The page was redirected')).toBeVisible()
   await page.getByRole('button', { name: 'Back to orders:8001/' }).click()
   await expect(frame(page).getByRole('heading', { name: 'Start' })).toBeVisible()
 })
 
 test('[V2] a page that goes elsewhere before it has loaded is told as well', async ({ page }) => {
   await show(page, { 'GET /': html("<script>window['loc' + 'ation'].href = '/about'</script>") })
-  await expect(page.getByText('The page has gone elsewhere')).toBeVisible()
+  await expect(page.getByText('The page was redirected')).toBeVisible()
 })
 
 test('[V2] a page\u2019s location is its address, and what is made of the real one finds the lab too', async ({

@@ -72,7 +72,7 @@ test('[D18] the last milestone is downloaded as a repository in which the comman
   await page.keyboard.press('Alt+Shift+S')
   const files = unzipSync(fs.readFileSync(await (await download).path()))
   // A warning would have appeared together with the download.
-  expect(await page.getByText(/Downloaded as it is|has no diagram/).count()).toBe(0)
+  expect(await page.getByText(/Downloaded without|has no diagram/).count()).toBe(0)
   await page.close()
 
   for (const [name, bytes] of Object.entries(files)) {

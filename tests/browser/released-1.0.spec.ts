@@ -58,7 +58,7 @@ async function expectDraft(page: Page): Promise<void> {
 async function expectReviews(page: Page): Promise<void> {
   await page.goto(`${site()}#/review`)
   await expect(page.getByText('3 of 3')).toBeVisible()
-  await expect(page.getByText('A challenge on the code with which you passed')).toBeVisible()
+  await expect(page.getByText('A challenge on the code that you wrote for')).toBeVisible()
   await page.clock.setFixedTime(Date.parse(BACKUP.saved) + DAY)
   await page.reload()
   await expect(page.getByText('1 of 3')).toBeVisible()

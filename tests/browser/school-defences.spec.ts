@@ -50,7 +50,7 @@ test('[DF20] [DF23] [DF24] [DF27] an instructor holds a defence, and replays its
   await ada.getByRole('list', { name: 'To defend' }).getByRole('link').click()
   await ada.getByLabel('The supervisor’s code').fill('0')
   await press(ada, 'Begin')
-  await expect(ada.getByText('That is not the code.')).toBeVisible()
+  await expect(ada.getByText('That code is wrong.')).toBeVisible()
   await look(ada, 'entry')
   await ada.getByLabel('The supervisor’s code').fill(code)
   await press(ada, 'Begin')

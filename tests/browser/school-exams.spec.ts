@@ -106,7 +106,7 @@ test('[SC33] [SC34] [SC36] an exam outlasts a lost connection, a reload and a ch
   const decision = { extension: null, points: 9, late: null, excused: false, comment: '' }
   await asUser(owner, 'PUT', `/api/classes/${id}/members/${members[0]!.id}/lessons/${EXAM}`, decision)
   await laptop.reload()
-  await expect(laptop.getByText('Your instructor has replaced this result')).toContainText('9 of 14 points')
+  await expect(laptop.getByText('Your instructor has overridden this result')).toContainText('9 of 14 points')
 })
 
 test('[SC19] [SC26] a candidate who has left, and whoever exports grades, are told that the exam runs', async ({

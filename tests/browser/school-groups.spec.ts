@@ -48,7 +48,7 @@ test('[SC117] [SC120] [SC152] [SC153] [SC190] an instructor corrects the groups 
   const row = (name: string) => dialog().getByRole('row', { name: `${name}: Your first endpoint` })
   await expect(row('Learner Two')).toContainText(/(\d+) of \1No grade$/)
   await expect(row('Learner Three')).toContainText(/No grade(\d+) of \1$/)
-  await expect(dialog()).toContainText('1 learner will lose a pass.')
+  await expect(dialog()).toContainText('1 learner will no longer pass a lesson.')
   await review(owner, 'regrouping')
   const lesson = dialog().getByRole('checkbox', { name: 'Your first endpoint' })
   await lesson.uncheck()
@@ -56,7 +56,7 @@ test('[SC117] [SC120] [SC152] [SC153] [SC190] an instructor corrects the groups 
   await button(dialog(), 'Save the groups').click()
 
   await button(owner, 'Change the groups…').click()
-  await expect(dialog()).toContainText('It has kept earlier groups.')
+  await expect(dialog()).toContainText('This lesson uses earlier groups.')
   await lesson.check()
   await expect(row('Learner Three')).toBeVisible()
   await button(dialog(), 'Save the groups').click()

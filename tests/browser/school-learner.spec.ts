@@ -246,7 +246,7 @@ test('[SC15] [SC18] [SC19] [SC78] a learner is led from a pass to a late grade, 
   await expect(button(page, 'Next lesson')).toBeVisible()
   await rulesOn(page).getByRole('link', { name: 'First term' }).click()
   await expect(page.getByRole('main')).toContainText(
-    /days late, and earned 11 of 11 points. The penalty of 5.5 points leaves 5.5./,
+    /days late, and earned 11 of 11 points. The late penalty of 5.5 points leaves 5.5./,
   )
   await review(page, 'explained')
 
@@ -269,14 +269,14 @@ test('[SC15] a pass hands in by itself, once, and says so if it cannot', async (
   const page = await newDevice(browser)
   await join(page, await invitationTo('Automatic', { [ID]: {} }, true), 'Learner Four')
   await toLesson(page)
-  await expect(rulesOn(page)).toContainText('Work that passes Check is handed in for you')
+  await expect(rulesOn(page)).toContainText('Work that passes Check is handed in automatically')
   let sent = 0
   await page.route('**/api/classes/*/submissions/*', (route) =>
     ++sent === 1 ? route.fulfill({ status: 429, json: { message: 'Too many are waiting.' } }) : route.continue(),
   )
   await pass(page)
-  await expect(page.getByText('Handing in has failed. Too many are waiting.')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'You can now' })).toContainText('Handing in has failed')
+  await expect(page.getByText('The hand-in failed. Too many are waiting.')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'You can now' })).toContainText('The hand-in failed')
   await review(page, 'not-sent')
 
   await replaceFile(page, `${SOLUTION}# once more\n`)

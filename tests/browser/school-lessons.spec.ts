@@ -68,7 +68,7 @@ test('[SC100] [SC103] an instructor publishes, corrects, moves and withdraws a l
 
   const text = (helloFolder().files['lesson.md'] as string).replace('What is missing', 'The gap')
   await upload(helloFolder({ 'lesson.md': text }), 1, 'Hello')
-  await expect(dialog).toContainText('The school has proved the lesson.', PROOF)
+  await expect(dialog).toContainText('The lesson passed the school’s tests.', PROOF)
   await expect(dialog.getByRole('group', { name: 'What would change' })).toContainText(/Hello5 of 5.*2 of 2/)
   await review(owner, 'lesson-change')
   await button(dialog, 'Publish to the class').click()

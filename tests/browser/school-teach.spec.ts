@@ -59,7 +59,7 @@ test('[SC22] [SC23] [SC24] [SC25] an instructor finds who is stuck, replays the 
   await expect(owner.getByRole('region', { name: 'Common mistakes' })).toContainText('1 learner')
   await stuck.getByRole('link', { name: 'Replay' }).click()
   const banner = owner.getByRole('region', { name: 'Shared run' })
-  await expect(banner).toContainText('It fails “GET /orders returns 200 OK”', SLOW)
+  await expect(banner).toContainText('This work fails “GET /orders returns 200 OK”', SLOW)
   await expect(owner.getByRole('tab', { name: /^(Requests|Events)/, selected: true })).toBeVisible()
   await expect(code(owner)).toContainText('my own words')
   await review(owner, 'replay')
@@ -84,22 +84,22 @@ test('[SC22] [SC23] [SC24] [SC25] an instructor finds who is stuck, replays the 
     .filter({ hasText: 'Handed in' })
     .getByRole('link', { name: 'Replay' })
     .click()
-  await expect(banner).toContainText(/handed this in.*It fails/, SLOW)
+  await expect(banner).toContainText(/handed this in.*This work fails/, SLOW)
   await owner.getByRole('tab', { name: /^Checks/ }).click()
   await expect(owner.getByText('Teapots are listed').first()).toBeAttached()
   await banner.getByRole('link', { name: 'Back to the class' }).click()
 
   await button(owner, /of 12, late$/).click()
   await expect(dialog()).toContainText(/The submission that counts was handed in on .* days late/)
-  const tooEarly = dialog().getByText('earlier than the learner’s present deadline')
+  const tooEarly = dialog().getByText('earlier than the learner’s current deadline')
   await owner.getByLabel('Extension until').fill('2001-01-01T12:00')
   await expect(tooEarly).toBeVisible()
   await owner.getByLabel('Extension until').clear()
   await expect(tooEarly).toBeHidden()
-  await owner.getByLabel('Points by hand').fill('7')
+  await owner.getByLabel('Grade override').fill('7')
   await review(owner, 'learner')
   await button(owner, 'Save').click()
-  await expect(button(owner, '7 of 12, by hand')).toBeVisible()
+  await expect(button(owner, '7 of 12, override')).toBeVisible()
   expect(String(await downloaded(button(owner, 'Download the gradebook')))).toMatch(/Learner <One>,[\w-]+,7,,,,7,77/)
 
   await tab('Settings')
@@ -133,10 +133,10 @@ test('[SC27] [SC28] [SC29] a certificate verifies until it is withdrawn or revok
   await tab('Grades')
   await owner.getByRole('combobox', { name: 'Lessons' }).selectOption('First steps')
   await button(owner, 'Nothing yet').click()
-  const points = owner.getByLabel('Points by hand')
+  const points = owner.getByLabel('Grade override')
   await points.fill((await points.getAttribute('max'))!)
   await button(owner, 'Save').click()
-  await expect(button(owner, /by hand$/)).toBeVisible()
+  await expect(button(owner, /override$/)).toBeVisible()
 
   async function getCertificate(): Promise<string> {
     await button(learner, 'Get the certificate for First steps').click()
@@ -184,8 +184,8 @@ test('[SC27] [SC28] [SC29] a certificate verifies until it is withdrawn or revok
   await button(owner, 'Revoke it').click()
   await expect(button(owner, 'Allow a new one')).toBeVisible()
   await review(owner, 'revoked')
-  await expect(await verdictAt(address)).toContainText('revoked it: Issued in error.')
-  expect(await verifyCommand()).toContain('revoked it: Issued in error.')
+  await expect(await verdictAt(address)).toContainText('revoked this badge: Issued in error.')
+  expect(await verifyCommand()).toContain('revoked this badge: Issued in error.')
 })
 
 test('[SC25] [SC5] [SC64] a term’s dates are filled in, saved together and copied', async () => {
@@ -223,7 +223,7 @@ test('[SC25] [SC5] [SC64] a term’s dates are filled in, saved together and cop
   await button(owner, 'Save').click()
   await expect(dialog().getByRole('alert')).toContainText('nothing was saved')
   await expect(dialog().getByRole('listitem').first()).toContainText(
-    /Somebody else has changed it too.*24 Mar 2041, 23:59 · late work is worth 25% · 2 attempts/,
+    /Also changed by somebody else.*24 Mar 2041, 23:59 · late work is worth 25% · 2 attempts/,
   )
   expect(await dueIn(address)).toEqual([null, null, null, null])
   await review(owner, 'save-dates')
@@ -244,7 +244,7 @@ test('[SC25] [SC5] [SC64] a term’s dates are filled in, saved together and cop
   await expect(first).toHaveValue('2042-03-16T23:59')
   await button(owner, 'Take from a class…').click()
   await dialog().getByRole('combobox', { name: 'Class' }).selectOption('Spring')
-  await owner.getByLabel('Days by which').fill('182')
+  await owner.getByLabel('Days to shift the dates').fill('182')
   await button(owner, 'Take them').click()
   await expect(first).toHaveValue('2041-09-15T23:59')
   await button(owner, 'Undo the changes to Validation and errors').click()
@@ -338,13 +338,13 @@ test('[SC63] [SC23] [SC25] [SC5] a class with a roster and an assistant', async 
   await owner.keyboard.press('Tab')
   for (const key of ['ArrowDown', 'Home', 'ArrowRight', 'Enter']) await owner.keyboard.press(key)
   await expect(dialog()).toHaveAccessibleName('Learner 10: Validation and errors')
-  await owner.getByLabel('Points by hand').fill('9')
+  await owner.getByLabel('Grade override').fill('9')
   await owner.getByLabel('Extra attempts').fill('1')
   await owner.getByLabel('Reason').fill('Shown in the lab.')
   await assistant.getByRole('link', { name: 'Web services, autumn term' }).click()
   await tab('Grades', assistant)
   await button(gradesOf(numberOf(10), assistant), 'Not handed in').click()
-  await expect(assistant.getByLabel('Points by hand')).toBeDisabled()
+  await expect(assistant.getByLabel('Grade override')).toBeDisabled()
   await assistant.getByLabel('Comment for the learner').fill('Please hand it in.')
   await button(assistant, 'Save').click()
   await expect(dialog(assistant)).toBeHidden()
@@ -353,11 +353,11 @@ test('[SC63] [SC23] [SC25] [SC5] a class with a roster and an assistant', async 
   await expect(region('History')).toContainText(/The Assistant.*Please hand it in/)
   await review(owner, 'conflict')
   await button(owner, 'Save').click()
-  await expect(button(owner, '9 of 20, by hand')).toBeFocused()
+  await expect(button(owner, '9 of 20, override')).toBeFocused()
   await tab('History')
   await owner.getByRole('combobox', { name: 'Learner' }).selectOption(`Learner 10 (${numberOf(10)})`)
   await expect(owner.getByRole('tabpanel').getByRole('listitem').first()).toContainText(
-    /The Owner.*9 points by hand · 1 extra attempt · Comment: “Please hand it in.”.*Shown in the lab/,
+    /The Owner.*Override: 9 points · 1 extra attempt · Comment: “Please hand it in.”.*Shown in the lab/,
   )
   await review(owner, 'history')
 

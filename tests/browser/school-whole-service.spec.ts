@@ -49,7 +49,7 @@ test('[G82] [AU20] [SC24] [SC131] [SC132] work in another file, in one of two cl
     await button(instructor, 'Publish').click()
     await dialog.getByRole('combobox', { name: 'Class' }).selectOption({ label: 'Spring' })
     await button(dialog, 'Prove it in the school').click()
-    await expect(dialog).toContainText('it opens at once', PROOF)
+    await expect(dialog).toContainText('The lesson opens at once', PROOF)
     await review(instructor, 'publish-new')
     await button(dialog, 'Publish to the class').click()
     await expect(dialog).toContainText('Edition 1 is published')

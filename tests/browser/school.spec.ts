@@ -51,7 +51,7 @@ test('[SC1] [SC72] people join by a link, come back with a passkey or a code, an
   const { link } = await newClass('Autumn', 'learner')
   const laptop = await newDevice(browser)
   await laptop.goto(school.ownerLink)
-  await expect(laptop.getByRole('alert')).toContainText('was used already')
+  await expect(laptop.getByRole('alert')).toContainText('already been used')
   const [code] = await join(laptop, link, 'Learner <One>')
   await button(laptop, 'Sign out').click()
   await laptop.getByRole('button', { name: 'Sign in with a passkey' }).click()
@@ -81,7 +81,7 @@ test('[SC1] [SC72] people join by a link, come back with a passkey or a code, an
   await expect(button(other, 'Sign out everywhere else')).toBeHidden()
   await laptop.reload()
   await button(laptop, 'Sign in with a passkey').click()
-  await expect(laptop.getByRole('main').getByRole('alert')).toContainText('does not know that passkey')
+  await expect(laptop.getByRole('main').getByRole('alert')).toContainText('passkey is not registered')
 })
 
 test('[SC70] [SC73] [SC74] [SC182] [SC183] on a shared computer, a learner joins with a password, and leaves nothing behind', async ({

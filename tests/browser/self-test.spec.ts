@@ -55,7 +55,7 @@ test.describe('on a phone without JSPI', () => {
     await withoutJspi(page)
     await page.goto('./#/self-test')
     await finished(page)
-    await expect(step(page, 'WebAssembly with JSPI')).toContainText(/Failed.*Reading and editing work/)
+    await expect(step(page, 'WebAssembly with JSPI')).toContainText(/Failed.*You can still read and edit/)
     await expect(step(page, 'Start the built-in sandbox')).toContainText(/Skipped.*Needs “WebAssembly with JSPI”/)
     await expect(step(page, 'Storage')).toContainText('Passed')
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(PHONE.width)

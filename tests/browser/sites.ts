@@ -15,6 +15,7 @@ const REAL_SITE = specs(
     'walk',
     'page-front',
     'page-home',
+    'page-incident',
     'page-unfinished',
     'page-calm',
     'page-puzzles',

@@ -94,7 +94,7 @@ for (const rules of HOSTS) {
         await expect(page).toHaveTitle(/Glossary/)
       }
       await page.goto(`${url}platform${ending}`)
-      await expect(page.getByText('This page was opened outside it')).toBeVisible()
+      await expect(page.getByText('This page was opened outside the platform')).toBeVisible()
     }
   })
 }

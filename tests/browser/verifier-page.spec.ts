@@ -153,7 +153,7 @@ test('[A10] the address of a revoked badge says that it is revoked', async ({ pa
   await open(page, made.badge('gone', '03-event-driven.html'))
   await page.getByRole('link', { name: 'Verify online' }).click()
   await expect(page.getByText('This certificate is not valid.')).toBeVisible()
-  await expect(page.getByText('Its issuer has revoked it: Issued by mistake')).toBeVisible()
+  await expect(page.getByText('The issuer has revoked this badge: Issued by mistake')).toBeVisible()
 })
 
 test('[A1] [A3] the page verifies files from a disk, also those of the first release', async ({ page }) => {
@@ -168,5 +168,5 @@ test('[A1] [A3] the page verifies files from a disk, also those of the first rel
   await expect(page.getByText('The badge is damaged')).toBeVisible()
   await page.getByLabel('Certificate number').fill(`${made.read(`${old}.jwt`).slice(0, -8)}AAAAAAAA`)
   await page.getByRole('button', { name: 'Verify' }).click()
-  await expect(page.getByText('Its signature is wrong')).toBeVisible()
+  await expect(page.getByText('The signature is invalid')).toBeVisible()
 })

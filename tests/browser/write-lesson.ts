@@ -78,7 +78,7 @@ export const solve = (starter: string): string =>
 `,
   )
 
-/** From the first page to a lesson that works: two services, a fault, an exercise, three checks and a wrong solution. */
+/** From the first page to a lesson that works: two services, a fault, an exercise, three checks and a mutant. */
 export async function writeLesson(page: Page): Promise<void> {
   await test.step('start from a template, and write the text', async () => {
     await page.getByRole('link', { name: 'Write a lesson' }).click()
@@ -116,14 +116,14 @@ export async function writeLesson(page: Page): Promise<void> {
     expect(await textInEditor(page)).toContain('name = draw.word()')
     await works(page)
   })
-  await test.step('add a wrong solution', async () => {
-    await button(page, 'Wrong solutions').click()
-    await page.getByRole('menuitem', { name: 'New wrong solution…' }).click()
+  await test.step('add a mutant', async () => {
+    await button(page, 'Mutants').click()
+    await page.getByRole('menuitem', { name: 'New mutant…' }).click()
     await page.getByLabel('The mistake, in a few words').fill('Stores it first')
     await button(page, 'Create').click()
     await change(page, 'api/main.py', (text) => text.replace('    try:', '    ITEMS[item["id"]] = item\n    try:'))
-    await expect(table(page).getByRole('listitem', { name: 'Wrong: stores-it-first' })).toContainText(
-      'As it should: fails test_a_refused_item_is_not_listed',
+    await expect(table(page).getByRole('listitem', { name: 'Mutant: stores-it-first' })).toContainText(
+      'As expected: fails test_a_refused_item_is_not_listed',
       SLOW,
     )
     await works(page)

@@ -30,7 +30,7 @@ describe('a school from the backup of release 1.0.0', () => {
   const test = useReleasedSchool('1.0/course.json', restoring('1.0/school/school.backup'), stopped)
 
   it('has the lesson that was published from the page, its editions, and the graded submission', async () => {
-    const wholeService = ['Its grading has changed.', 'Learners’ edits now count in orders/Dockerfile.']
+    const wholeService = ['The grading has changed.', 'Learners’ edits now count in orders/Dockerfile.']
     expect(test.change).toMatchObject({
       lessons: [
         { id: '01-rest-apis/01-first-endpoint', sentences: wholeService },

@@ -34,6 +34,8 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     answers: ['src/page/shared/stores/storage/local.ts', 'answersSchema'],
     settings: ['src/page/shared/stores/settings.ts', 'settingsSchema'],
     backups: ['src/page/device/backup/stores/reminder.ts', 'logSchema'],
+    openIncident: ['src/page/incidents/stores/schemas.ts', 'openIncidentSchema'],
+    postMortem: ['src/page/incidents/stores/schemas.ts', 'postMortemSchema'],
     sittingClock: ['src/page/sittings/stores/saved-sitting.ts', 'clockSchema'],
   },
   'progress-file': {

@@ -42,6 +42,10 @@ it('a certificate of self-study keeps its wording, its fingerprint and its addre
     ...section('With solutions and defences', textOf(withAccount(ACCOUNTS))),
     ...section('With every solution', textOf(withAccount([ACCOUNTS[0]!, ACCOUNTS[0]!]))),
     ...section('With nothing recorded', textOf(withAccount([{}]))),
+    ...section(
+      'With incidents',
+      textOf(writeCertificate(withFingerprint({ ...SAMPLE, version: 5, incidents: { closed: 3, resolved: 2 } }), '')),
+    ),
     ...section('The element with the evidence', [/<script type="application[^>]*>/.exec(file)![0]]),
     ...section('The address in the QR code', [/class="verify" href="([^"]*)/.exec(file)![1]!]),
     ...section('A link, before its deflated evidence', [writeEvidenceLink(SAMPLE)!.replace(/[\w-]+$/, '')]),

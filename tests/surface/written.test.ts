@@ -20,7 +20,7 @@ import {
 } from '../../src/page/shared/stores/storage/local.ts'
 import type { LessonProgress } from '../../src/page/shared/stores/ports.ts'
 import { NOTHING } from '../../src/page/shared/stores/progress/progress.ts'
-import { buildRecordFiles } from '../../src/page/course/stores/record-files.ts'
+import { buildRecordFiles } from '../../src/page/certificates/stores/record-files.ts'
 import { pin, section } from './pin.ts'
 import { linesOf, type Shape } from './read/shape.ts'
 import { shapesOfTypes } from './read/types.ts'

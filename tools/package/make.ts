@@ -27,6 +27,7 @@ const READ = [
   'python/project-packages.lock',
   'python/authoring',
   'python/defence',
+  'python/incident',
   'python/locate',
   'python/native',
   'python/faultline/lab',

@@ -20,11 +20,12 @@ export const QUICK: Record<string, string> = {
 const SLOW: Record<string, string> = {
   authoring: 'check-budget editing mutant-diffs sharing',
   bench: 'cases options',
-  checks: `bisect/point-of-no-return defence/defence defence/disguise explore/explore explore/planted-races
+  checks: `bisect/point-of-no-return defence/defence defence/disguise defence/releases
+    explore/explore explore/planted-races
     grade/bill grade/brokers grade/causes grade/cluster grade/draw grade/experiment grade/failures grade/faults
     grade/invariants grade/learner-tests grade/logic-causes grade/machine-failure grade/promises grade/races
-    grade/results grade/start-up-crash grade/undecided grade/variations locate/locate rules/rules search/discover
-    search/swarm`,
+    grade/results grade/start-up-crash grade/undecided grade/variations incident/incident locate/locate rules/rules
+    search/discover search/swarm`,
   contract: 'files link',
   course: `certify/self-study lesson/content lesson/course lesson/load lesson/untrusted review/content
     sitting/editions sitting/file sitting/kinds sitting/released`,
@@ -43,10 +44,10 @@ const SLOW: Record<string, string> = {
     rare replay-on-missing-files sam settings stand-ins statement-spans tls-lab tls work`,
   publish: 'autograder/files autograder/platforms autograder/reports site/pack-image',
   python: 'native/compatible native/faults native/machine native/tap',
-  runtime: `check-ahead collected-checks debug/conditions debug/cpython debug/debugger determinism engine-pool
-    frugal-engine host/control host/package host/session node pytest remote/framing returning saved-data saved-run
-    searching-checks split-verdict sqlite/committed-rows sqlite/hostile-files swarm webcontainer/boot
-    webcontainer/first-request webcontainer/lessons webcontainer/runtime`,
+  runtime: `check-ahead collected-checks debug/conditions debug/cpython debug/debugger determinism
+    discarded-interpreters engine-pool frugal-engine host/control host/package host/session node pytest remote/framing
+    returning saved-data saved-run searching-checks shared-folder split-verdict sqlite/committed-rows
+    sqlite/hostile-files swarm webcontainer/boot webcontainer/first-request webcontainer/lessons webcontainer/runtime`,
   servers: `brokers/nats brokers/rabbitmq-events brokers/redis-lua brokers/redis-property cloud/api-gateway
     cloud/aws/messaging cloud/lambda-events kubernetes/kubectl/arguments kubernetes/kubelet mailpit
     observability/jaeger observability/otlp-receiver postgres/clients postgres/init-scripts postgres/inspection

@@ -11,7 +11,6 @@ const COMMON = [
   'page/editor/editor.ts',
   'page/shell/lab-page/commands/overlays.ts',
   'page/playground/ProjectLoader.tsx',
-  'page/sittings/SittingLoader.tsx',
   'page/playground/stores/open.ts',
   'page/sittings/stores/open.ts',
   'page/lab/adapters/local-runtime.ts',

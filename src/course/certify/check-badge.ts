@@ -85,7 +85,7 @@ interface Achievement {
 
 const DAMAGED = 'The badge is damaged or incomplete. Ask its holder for the file as it was issued.'
 const NO_BADGE =
-  'There is no badge in this file. A screenshot or a converted picture loses it: use the file ' +
+  'There is no badge in this file. Screenshots and converted images lose the badge: use the file ' +
   'as it was issued, or the certificate number.'
 
 export async function checkBadge(token: string, issuers: readonly TrustedIssuer[], now: Date): Promise<BadgeCheck> {
@@ -96,23 +96,23 @@ export async function checkBadge(token: string, issuers: readonly TrustedIssuer[
   // No issuer can take over the badges of another that is trusted too.
   const issuer = issuers.find(({ id }) => id === signer) ?? issuers.find(({ formerIds }) => formerIds?.includes(signer))
   if (!issuer) {
-    return refused('It comes from an issuer that is not among those you trust: ' + `${signer || 'none'}.`)
+    return refused('The badge is from an issuer that you have not trusted: ' + `${signer || 'none'}.`)
   }
   // The algorithm is fixed here. The token must not choose it.
   if (header['alg'] !== 'RS256') {
-    return refused(`It is signed with the algorithm ${text(header['alg']) || 'none'}, and only RS256 is accepted.`)
+    return refused(`The badge uses the algorithm ${text(header['alg']) || 'none'}, but only RS256 is accepted.`)
   }
   const key = issuer.keys.find(({ kid }) => kid === header['kid'])
-  if (!key) return refused('It is signed with a key that its issuer does not have.')
+  if (!key) return refused('The badge is signed with a key that does not belong to its issuer.')
   if (parts[2]!.length < key.jwk.n.length) return refused(DAMAGED)
   if (!(await isSigned(parts as [string, string, string], key.jwk)))
-    return refused('Its signature is wrong: it was changed after it was issued, or somebody else made it.')
+    return refused('The signature is invalid: the badge was forged, or changed after it was issued.')
   const problems = [...claimProblems(credential), ...keyProblems(key, credential), ...dateProblems(credential, now)]
   const reason = issuer.revoked.badges[text(credential.id)]
-  if (reason !== undefined) problems.push(`Its issuer has revoked it: ${reason}`)
+  if (reason !== undefined) problems.push(`The issuer has revoked this badge: ${reason}`)
   const days = Math.floor((now.getTime() - Date.parse(issuer.revoked.at)) / 86_400_000)
   const age = days < 1 ? 'from today' : days === 1 ? 'one day old' : `${days} days old`
-  const moved = issuer.id === signer ? [] : [`It was issued at an earlier address of ${issuer.name}.`]
+  const moved = issuer.id === signer ? [] : [`The badge was issued from a previous address of ${issuer.name}.`]
   return { problems, notes: [...moved, `The list of revoked badges is ${age}.`], badge: badgeOf(credential) }
 }
 
@@ -203,7 +203,7 @@ function claimProblems({
 }: Credential): string[] {
   const types = Array.isArray(type) ? type : []
   if (!types.includes('VerifiableCredential') || !types.includes('OpenBadgeCredential')) {
-    return ['It is signed, but it is not an Open Badge.']
+    return ['The file is signed, but it is not an Open Badge.']
   }
   const isSame =
     iss === issuer?.id &&
@@ -211,21 +211,21 @@ function claimProblems({
     sub === credentialSubject?.id &&
     nbf === secondsOf(validFrom) &&
     (validUntil === undefined ? exp === undefined : exp === secondsOf(validUntil))
-  return isSame ? [] : ['It contradicts itself: its claims and its content differ.']
+  return isSame ? [] : ['The badge is inconsistent: its JWT claims do not match its content.']
 }
 
 function keyProblems({ from, until, revoked }: TrustedIssuer['keys'][number], { validFrom }: Credential): string[] {
   const issued = secondsOf(validFrom)
-  if (revoked !== undefined) return [`Its issuer has revoked the key that it is signed with: ${revoked}`]
-  if (issued < secondsOf(from) - LEEWAY) return ['It claims to be older than the key that it is signed with.']
-  return until !== undefined && issued > secondsOf(until) + LEEWAY ? ['Its key had expired when it was signed.'] : []
+  if (revoked !== undefined) return [`The issuer has revoked the key that signed this badge: ${revoked}`]
+  if (issued < secondsOf(from) - LEEWAY) return ['The badge is dated before its signing key was created.']
+  return until !== undefined && issued > secondsOf(until) + LEEWAY ? ['The badge was signed with an expired key.'] : []
 }
 
 function dateProblems({ validFrom, validUntil }: Credential, now: Date): string[] {
   const seconds = now.getTime() / 1000
-  if (!(secondsOf(validFrom) <= seconds + LEEWAY)) return ['It is not valid yet.']
+  if (!(secondsOf(validFrom) <= seconds + LEEWAY)) return ['The badge is not valid yet.']
   return validUntil !== undefined && !(secondsOf(validUntil) >= seconds - LEEWAY)
-    ? [`It was valid until ${text(validUntil)}.`]
+    ? [`The badge was only valid until ${text(validUntil)}.`]
     : []
 }
 

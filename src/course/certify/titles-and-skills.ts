@@ -27,9 +27,20 @@ export function pickSkills(lessons: readonly Pick<Lesson, 'objectives'>[]): stri
   return Array.from({ length: MAX_SKILLS }, (_, i) => all[Math.round((i * (all.length - 1)) / (MAX_SKILLS - 1))]!)
 }
 
-export function skillsOfCourse(
-  lessons: readonly (Pick<Lesson, 'objectives' | 'part'> & { isSitting?: boolean })[],
-): string[] {
+export type DescribedLesson = Pick<Lesson, 'objectives' | 'part' | 'skills'> & { isSitting?: boolean }
+
+/** [A26] The skills that the course names for these lessons, or else a summary of the lessons. */
+export function skillsOfCourse(lessons: readonly DescribedLesson[]): string[] {
+  const named = listNamedSkills(lessons)
+  return named.length > 0 ? named : summariseLessons(lessons)
+}
+
+export const listNamedSkills = (lessons: readonly Pick<Lesson, 'skills'>[]): string[] => [
+  ...new Set(lessons.flatMap(({ skills = [] }) => skills)),
+]
+
+/** The titles of their parts, or some of their objectives. */
+export function summariseLessons(lessons: readonly DescribedLesson[]): string[] {
   // A part that consists mostly of drills and exams tests skills, and its title names none.
   const teaching = [...Map.groupBy(lessons, ({ part }) => part.id).values()].filter(
     (own) => 2 * own.filter(({ isSitting }) => isSitting).length <= own.length,

@@ -101,7 +101,7 @@ async function ofNumber(number: string): Promise<HTMLElement[]> {
       verdict(
         'unknown',
         'The number could not be looked up.',
-        "That needs the issuer's website. Try again there, or choose the badge's file, which works offline.",
+        "A look-up needs the issuer's website. Try again there, or choose the badge's file, which works offline.",
       ),
     ]
   }
@@ -125,7 +125,7 @@ async function ofText(text: string): Promise<HTMLElement[]> {
   const [id] = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/.exec(text.toLowerCase()) ?? []
   const reason = id === undefined ? undefined : settings.issuer.revoked.badges[`urn:uuid:${id}`]
   if (reason !== undefined) {
-    return [verdict('invalid', 'This certificate is not valid.', `Its issuer has revoked it: ${reason}`)]
+    return [verdict('invalid', 'This certificate is not valid.', `The issuer has revoked this badge: ${reason}`)]
   }
   return [
     verdict(

@@ -24,14 +24,14 @@ export function CountedFiles() {
     <section className={section.section} aria-labelledby="counted">
       <h2 id="counted">Files that count</h2>
       <p className={section.soft}>
-        Learners’ edits count in the ticked files, and in files that they add beside them. Untick any file that your
-        checks rely on, to lock it. Other services, lists of packages and the lab’s set-up stay as you wrote them.
+        Checks use learners’ edits to the ticked files, and new files beside them. Untick any file that your checks rely
+        on, to lock it. Other services, package lists and the lab’s set-up stay as you wrote them.
       </p>
       {Object.keys(solution).map((path) => (
         <label key={path} className={styles.option}>
           <input type="checkbox" checked disabled />
           <span>
-            <code>{path}</code> <span className={section.soft}>The solution changes it.</span>
+            <code>{path}</code> <span className={section.soft}>The solution changes this file.</span>
           </span>
         </label>
       ))}

@@ -1,7 +1,7 @@
 import { Command as CommandIcon, GraduationCap, History, Send } from 'lucide-react'
 import { Suspense, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import { Brand } from '../shared/brand/Brand.tsx'
+import { Brand } from '../shared/Brand.tsx'
 import { useIsPhone } from '../shared/use-media-query.ts'
 import { Button, IconButton } from '../design/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'

@@ -26,10 +26,10 @@ export function FocusBar() {
       current: focus.kind === 'mutant' && focus.name === name,
       onSelect: () => focusOn(draft, { kind: 'mutant', name }),
     })),
-    { id: 'new', title: 'New wrong solution…', icon: <Plus />, disabled: !isEditable, onSelect: () => setNaming(true) },
+    { id: 'new', title: 'New mutant…', icon: <Plus />, disabled: !isEditable, onSelect: () => setNaming(true) },
   ]
   const remove = (name: string) =>
-    plainToast(`Deleted the wrong solution ${name}.`, { title: 'Undo', run: deleteMutant(draft, name) })
+    plainToast(`Deleted the mutant ${name}.`, { title: 'Undo', run: deleteMutant(draft, name) })
   return (
     <div className={styles.focus} role="group" aria-label="Version of the services">
       <div className={switches.choices}>
@@ -39,24 +39,19 @@ export function FocusBar() {
           </button>
         ))}
       </div>
-      <Menu label="Wrong solutions" entries={entries}>
+      <Menu label="Mutants" entries={entries}>
         <Button
           size="sm"
           variant={focus.kind === 'mutant' ? 'secondary' : 'quiet'}
           className={styles.mutants}
           data-chosen={focus.kind === 'mutant'}
         >
-          <span>{focus.kind === 'mutant' ? `Wrong: ${focus.name}` : 'Wrong solutions'}</span>
+          <span>{focus.kind === 'mutant' ? `Mutant: ${focus.name}` : 'Mutants'}</span>
           <ChevronDown />
         </Button>
       </Menu>
       {focus.kind === 'mutant' && (
-        <IconButton
-          size="sm"
-          label="Delete this wrong solution"
-          isDisabled={!isEditable}
-          onPress={() => remove(focus.name)}
-        >
+        <IconButton size="sm" label="Delete this mutant" isDisabled={!isEditable} onPress={() => remove(focus.name)}>
           <Trash2 />
         </IconButton>
       )}
@@ -76,15 +71,15 @@ function Reach({ focus }: { focus: Focus }) {
   if (file === undefined) return null
   if (toLessonPath(path, focus))
     return <p>{path.startsWith('mutant.') ? '' : 'This file is the same in every version.'}</p>
-  if (focus.kind === 'mutant') return <p>Make one mistake in the solution.</p>
+  if (focus.kind === 'mutant') return <p>A mutant is the solution with one deliberate mistake.</p>
   if (focus.kind === 'solution')
     return (
-      <p>{isSolved ? 'Learners have to change this file.' : 'As in the starter. An edit makes it part of the task.'}</p>
+      <p>{isSolved ? 'Learners have to change this file.' : 'Same as the starter. Edit it to add it to the task.'}</p>
     )
   if (isSolved) return <p>The solution has its own copy of this file.</p>
   return (
     <>
-      <p>Edits also reach the solution. {counts ? 'Learners may change it.' : 'Locked for learners.'}</p>
+      <p>Edits also apply to the solution. {counts ? 'Learners may change it.' : 'Locked for learners.'}</p>
       <Button size="sm" variant="quiet" onPress={() => void write({ [`solution/${path}`]: file })}>
         Keep this as the solution
       </Button>

@@ -8,7 +8,7 @@ import { NotOpened } from './NotOpened.tsx'
 
 /** An author who has a draft of this very edition goes on with it, so that no unpublished work is left behind. */
 async function draftFor({ app, draftOfEdition }: Authoring, classId: string, lesson: string): Promise<string> {
-  if (app.school === null) throw new Error('This site is not a school.')
+  if (app.school === null) throw new Error('This site has no classes to open a lesson from.')
   const { folder, published } = await editionToCorrect(app.school, classId, lesson)
   return draftOfEdition(folder, published)
 }

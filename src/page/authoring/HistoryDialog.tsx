@@ -8,7 +8,7 @@ import { VersionBrowser } from '../workbench/versions/VersionBrowser.tsx'
 import { VERSION_MINUTES, pickVersionedFiles } from './stores/history.ts'
 import { useDraft } from './context.ts'
 
-const NOTE = `A version is kept before your first edit of a visit or after switching versions, and every ${VERSION_MINUTES} minutes, up to ${MAX_VERSIONS}. Pictures stay as they are.`
+const NOTE = `A version is saved every ${VERSION_MINUTES} minutes, and before your first edit after opening the draft or switching between the starter, the solution and mutants. The last ${MAX_VERSIONS} are kept. Restoring one does not change pictures.`
 const NO_STORAGE = 'The browser’s storage for this site is full or blocked.'
 const NOTHING = {}
 
@@ -23,8 +23,8 @@ export function HistoryDialog({ onClose }: { onClose(): void }) {
   )
   const restore = (version: Version, name: string) =>
     void history.leaveFor(version, draft).then(
-      (edits) => write(edits) && plainToast(`Restored ${name}. What you had is in the history.`),
-      () => toast(`Nothing was restored, because your present files could not be kept. ${NO_STORAGE}`, 'failed'),
+      (edits) => write(edits) && plainToast(`Restored ${name}. Your previous files are in the history.`),
+      () => toast(`Nothing was restored, because your current files could not be saved. ${NO_STORAGE}`, 'failed'),
     )
   return (
     versions && (

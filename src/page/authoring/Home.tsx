@@ -8,7 +8,7 @@ import type { Files } from '../../contract/files.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import BackupLine from '../device/backup/BackupLine.tsx'
 import { useTitle } from '../shared/use-title.ts'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { Button, closableToast, toast, Toasts } from '../design/index.ts'
 import { ProjectList } from '../playground/ProjectList.tsx'
 import { Templates } from '../playground/Templates.tsx'
@@ -44,11 +44,11 @@ export default function Home() {
   return (
     <>
       <CourseHeader />
-      <main className={page.main}>
+      <main className={`page-column ${page.main}`}>
         <h1>Write a lesson</h1>
         <p className={page.lede}>
-          Build a system, break it, and turn what happened into exercises and checks. The page proves that the lesson
-          works. <Link href="/manual/teaching/authoring/:write-a-lesson-in-the-browser">Read the guide</Link>
+          Build a system, break it, and turn what happened into exercises and checks. The editor tests the lesson as you
+          write. <Link href="/manual/teaching/authoring/:write-a-lesson-in-the-browser">Read the guide</Link>
         </p>
         <div className={page.columns}>
           <section aria-labelledby="begin">
@@ -58,7 +58,7 @@ export default function Home() {
                 <Button variant="primary" onPress={() => void start(async () => exampleDraft('My first lesson'))}>
                   Start with a small example
                 </Button>
-                One service, one check and one wrong solution.
+                One service, one check and one mutant (a deliberately buggy solution).
               </p>
               <Copies start={start} />
             </div>
@@ -101,13 +101,13 @@ function Copies({ start }: { start: Start }) {
   return (
     <>
       <Choice
-        label="A lesson of this course"
+        label="A lesson from this course"
         action="Copy the lesson"
         options={lessons}
         onChoose={(id) => void start(async () => copyDraft((await (await library()).filesOf(id))!))}
       />
       <Choice
-        label="A project of your playground"
+        label="A project from your playground"
         action="Use the project"
         options={projects}
         onChoose={(id) => void start(() => fromProject(id))}
@@ -144,14 +144,14 @@ function OpenFolder({ start }: { start: Start }) {
       </div>
       {several && (
         <Choice
-          label={`The lesson of ${several.upload.origin}`}
+          label={`Lesson in ${several.upload.origin}`}
           action="Open"
           options={several.places.map((place) => ({ id: place, title: place.split('/').slice(-2).join('/') }))}
           onChoose={(place) => void start(() => read(several.upload, place))}
         />
       )}
       <p>
-        This makes a draft to edit. To work through a lesson that you were sent,{' '}
+        Opening a lesson here creates a draft. To work through a lesson that you were sent,{' '}
         <Link href="/shared">open it as a learner</Link>.
       </p>
     </section>

@@ -10,7 +10,7 @@ export function MutantDialog({ onClose }: { onClose(): void }) {
   const draft = useDraft()
   const [mistake, setMistake] = useState('')
   return (
-    <Dialog title="New wrong solution" isOpen onClose={onClose}>
+    <Dialog title="New mutant" isOpen onClose={onClose}>
       <form
         className={styles.form}
         onSubmit={(event) => {
@@ -19,7 +19,7 @@ export function MutantDialog({ onClose }: { onClose(): void }) {
           beginMutant(draft, mistake)
         }}
       >
-        <p>You get a copy of the solution. Make one mistake in it that learners really make; a check must catch it.</p>
+        <p>A mutant is a copy of the solution with one typical learner’s mistake, which a check must catch.</p>
         <TextField
           label="The mistake, in a few words"
           value={mistake}

@@ -8,7 +8,7 @@ import { useDraft } from './context.ts'
 import section from '../playground/breaks/Breaks.module.css'
 import styles from './Editor.module.css'
 
-/** Runs `faultline mutate`, and lists the wrong solutions that the checks accept. */
+/** Runs `faultline mutate`, and lists the mutants that the checks accept. */
 export function Mutations() {
   const draft = useDraft()
   const { status, tried, survivors, problem, search, stop } = useStore(draft.mutations)
@@ -21,14 +21,14 @@ export function Mutations() {
   }
   return (
     <section className={section.section} aria-labelledby="mutations">
-      <h2 id="mutations">Wrong solutions that pass</h2>
+      <h2 id="mutations">Mutants that pass</h2>
       <p className={section.soft} role="status">
         {status === 'running'
-          ? `Trying mistakes in your solution… ${tried} so far.`
+          ? `Checking mutants of your solution… ${tried} so far.`
           : status === 'done'
             ? outcomeOf(tried, survivors.length)
             : problem ||
-              'Puts one mistake after another into your solution, and runs the checks on each. The solution must pass first.'}
+              'Runs the checks on mutants: copies of your solution, each with one mistake. The solution must pass first.'}
       </p>
       <div className={section.actions}>
         <Button
@@ -36,7 +36,7 @@ export function Mutations() {
           isDisabled={status !== 'running' && !isSolved}
           onPress={status === 'running' ? stop : () => void draft.read().then(search)}
         >
-          {status === 'running' ? 'Stop' : status === 'done' ? 'Try them again' : 'Try mistakes'}
+          {status === 'running' ? 'Stop' : status === 'done' ? 'Try them again' : 'Try mutants'}
         </Button>
       </div>
       {survivors.map((one, i) => (
@@ -57,7 +57,7 @@ export function Mutations() {
               aria-description={one.what}
               onPress={() => settle(one, keepMutation)}
             >
-              Keep as a wrong solution
+              Keep as a mutant
             </Button>
             <Button
               size="sm"
@@ -75,7 +75,7 @@ export function Mutations() {
 }
 
 function outcomeOf(tried: number, passing: number): string {
-  if (tried === 0) return 'There was no mistake to try in the lines that the solution adds to the starter.'
-  if (passing === 0) return `${plural(tried, 'mistake')} tried. None is left to review.`
-  return `${plural(tried, 'mistake')} tried, and every check passes with these. Some may be correct after all. Record those as harmless, and catch the others with a promise or a check.`
+  if (tried === 0) return 'No mutants could be generated from the lines that the solution adds to the starter.'
+  if (passing === 0) return `${plural(tried, 'mutant')} tried. None is left to review.`
+  return `${plural(tried, 'mutant')} tried. Those below pass every check, despite a deliberate change to your solution. If the change is not a bug, record it as harmless. Otherwise, add a promise or a check that catches it.`
 }

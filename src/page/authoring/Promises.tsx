@@ -20,7 +20,7 @@ export function Promises() {
     <section className={section.section} aria-labelledby="promises">
       <h2 id="promises">Promises</h2>
       <p className={section.soft}>
-        State what must always hold. The lab watches it in every check, and in traffic that it generates.
+        A promise is a rule that must always hold. The lab tests it in every check, and with generated traffic.
         {!exists && !hasRequests && ' Save a request in the lesson first.'}
       </p>
       <div className={section.actions}>

@@ -22,7 +22,7 @@ const TITLES: Record<Row['kind'], (name: string) => string> = {
   starter: () => 'Starter',
   step: (name) => `Step: ${name}`,
   solution: (name) => (name === 'solution' ? 'Solution' : `Solution: ${name}`),
-  mutant: (name) => `Wrong: ${name}`,
+  mutant: (name) => `Mutant: ${name}`,
   review: (name) => `Review: ${name}`,
   withheld: () => 'Withheld checks',
 }
@@ -52,7 +52,7 @@ function verdictOf(
 ): { text: string; meaning?: 'healthy' | 'failed' } {
   const wrong = problems + broken.length + rows.filter(({ ok }) => !ok).length
   if (status === 'running') return { text: 'Checking the lesson…' }
-  if (wrong > 0) return { text: `${plural(wrong, 'thing')} to correct`, meaning: 'failed' }
+  if (wrong > 0) return { text: `${plural(wrong, 'problem')} to fix`, meaning: 'failed' }
   return status === 'paused' ? { text: 'Checking is paused' } : { text: 'The lesson works', meaning: 'healthy' }
 }
 
@@ -129,7 +129,7 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
         {status === 'done' && !lesson.sitting && <Untried loaded={reading.loaded} />}
         {status === 'done' && !lesson.sitting && rows.some(({ kind, ok }) => kind === 'solution' && ok) && (
           <Button size="sm" onPress={mutate}>
-            Find wrong solutions that pass
+            Find mutants that pass
           </Button>
         )}
       </div>
@@ -137,12 +137,12 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
   )
 }
 
-/** A check that no wrong solution fails may test nothing. */
+/** A check that no mutant fails may test nothing. */
 function Untried({ loaded }: { loaded: LoadedLesson }) {
   const names = untestedChecks(loaded)
   if (loaded.mutants.length === 0)
-    return <p className={styles.advice}>Add wrong solutions, to see that your checks catch them.</p>
-  return names.length > 0 && <p className={styles.advice}>No wrong solution fails {names.join(', ')}.</p>
+    return <p className={styles.advice}>Test your checks: add mutants (solutions with one deliberate mistake).</p>
+  return names.length > 0 && <p className={styles.advice}>These checks catch no mutant: {names.join(', ')}.</p>
 }
 
 /** `isEarlier`: the result is for files that have changed since. */
@@ -169,7 +169,7 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
           )}
           <span title={result?.summary}>
             {result && !isEarlier && (
-              <span className="visually-hidden">{result.ok ? 'As it should: ' : 'To correct: '}</span>
+              <span className="visually-hidden">{result.ok ? 'As expected: ' : 'To fix: '}</span>
             )}
             {kind === 'mutant' && result && !result.broken && !isCaught
               ? 'no check catches it'
@@ -210,11 +210,11 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
 /** The command's advice names files and options. Where nothing fails that should, this names the editor's own ways. */
 function problemsOf({ kind, broken, results, problems }: Row, { start, solution }: LoadedLesson['lesson']): string[] {
   if (broken || results.some(({ outcome }) => outcome !== 'passed')) return problems
-  if (kind === 'mutant') return ['Add a check that it fails. If it is correct after all, delete it.']
+  if (kind === 'mutant') return ['Add a check that catches this mutant, or delete the mutant if it has no bug.']
   if (kind !== 'starter') return problems
   if (Object.entries(solution).some(([path, file]) => !isSameContent(file, start[path])))
-    return ['No check tells the starter from the solution. Add one that only the solution passes.']
+    return ['The starter already passes every check. Add a check that only the solution passes.']
   return [
-    'Learners have nothing to do yet. Write their part in the solution, or take it out of the starter. Then add a check for it.',
+    'Learners have nothing to do yet. Add their code to the solution, or remove it from the starter. Then add a check for it.',
   ]
 }

@@ -42,7 +42,7 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
               ? 'The lesson is still being checked.'
               : status === 'paused' && isSound
                 ? 'Checking is paused in the editor.'
-                : 'The lesson is not proved to work: see the table under its text.'}
+                : 'The lesson does not work yet: see the results below its text.'}
           </p>
         )}
         <FolderName id={folder.id} />
@@ -65,8 +65,8 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
         <section className={styles.section} aria-labelledby="to-disk">
           <h3 id="to-disk">Keep it, or send it to another author</h3>
           <p>
-            The folder <code>lessons/{folder.id}</code> is your backup, so it has everything, with the solution and any
-            secrets. Open it here again, or use it with <code>faultline check</code> and <code>faultline build</code>.
+            The folder <code>lessons/{folder.id}</code> is a full backup, including the solution and any secrets. Open
+            it here again, or use it with <code>faultline check</code> and <code>faultline build</code>.
           </p>
           <div className={styles.buttons}>
             <Button size="sm" icon={<Download />} onPress={() => downloadDraft(draft)}>
@@ -93,8 +93,8 @@ function FolderName({ id }: { id: string }) {
       <TextField label="The lesson’s folder" value={typed} onChange={rename} mono />
       <p role="status">
         {typed.trim() === id
-          ? 'Work and grades are stored under this name. With another one, it is another lesson.'
-          : 'Write a part and a lesson with letters, digits and hyphens, such as 01-basics/02-errors.'}
+          ? 'Work and grades are stored under this name. Changing it creates a separate lesson.'
+          : 'Type PART/LESSON, using letters, digits and hyphens, such as 01-basics/02-errors.'}
       </p>
     </details>
   )
@@ -126,13 +126,13 @@ function Share({ whole }: { whole: LessonFolder }) {
     <section className={styles.section} aria-labelledby="to-anybody">
       <h3 id="to-anybody">Share it with learners</h3>
       <p>
-        It opens on any Faultline site, marked as someone else’s, and earns nothing there. Wrong solutions and withheld
+        A shared lesson opens on any Faultline site, marked as someone else’s, and earns no points. Mutants and withheld
         checks are left out.
       </p>
       <SecretsChoice secrets={secrets} isIncluded={withSecrets} onChange={setWithSecrets} />
       {problems?.slice(0, 1).map((problem) => (
         <p key={problem.message} className={styles.warning}>
-          It cannot be shared yet. <InlineCode text={formatProblem(problem).replace('\n', '.')} />
+          The lesson cannot be shared yet. <InlineCode text={formatProblem(problem).replace('\n', '.')} />
         </p>
       ))}
       {problems?.length === 0 && (
@@ -149,7 +149,7 @@ function Share({ whole }: { whole: LessonFolder }) {
             Let them see the solution
           </label>
           {path === null ? (
-            <p>It is too large for a link, so send the file.</p>
+            <p>The lesson is too large for a link. Send the file.</p>
           ) : (
             <TextField
               label="Link"

@@ -16,10 +16,10 @@ import styles from './Dialogs.module.css'
 const RESULTS = {
   exercise: {
     title: 'An exercise',
-    help: 'Ticked off when a learner does the same and gets the same statuses. Record it on the starter to show a failure.',
+    help: 'The exercise is complete when a learner repeats these steps and gets the same status codes. Record it on the starter to show a failure.',
   },
-  check: { title: 'A check', help: 'Repeats this, and expects the same responses. Record it on the solution.' },
-  link: { title: 'Links in the text', help: 'One for each request and fault, at the cursor in lesson.md.' },
+  check: { title: 'A check', help: 'Repeats these steps, and expects the same responses. Record it on the solution.' },
+  link: { title: 'Links in the text', help: 'Adds a link for each request and fault to lesson.md.' },
 }
 type Result = keyof typeof RESULTS
 
@@ -67,7 +67,7 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
 
   async function add(): Promise<void> {
     const wanted = acts.filter(({ seq }) => chosen.has(seq))
-    if (wanted.length === 0) throw new Error('Choose at least one thing that you did.')
+    if (wanted.length === 0) throw new Error('Select at least one of your actions.')
     if (result === 'link') await addLinks(draft, wanted)
     else if (result === 'exercise') await addExercise(draft, wanted, title)
     else {
@@ -143,18 +143,18 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
             {acts.some((act) => chosen.has(act.seq) && isHeldUp(act)) && (
               <label className={styles.option}>
                 <input type="checkbox" checked={limitsTime} onChange={() => setLimitsTime(!limitsTime)} />
-                Slow requests must not take much longer than here. Say so in your text.
+                Fail if slow requests take much longer than in this run. State the limit in the lesson.
               </label>
             )}
             <label className={styles.option}>
               <input type="checkbox" checked={isWithheld} onChange={() => setWithheld(!isWithheld)} />
-              Withhold it: only grading runs it, and learners never get it
+              Withhold this check: it runs only in grading, and learners never see it
             </label>
           </>
         )}
         <div className={styles.actions}>
           <p role="alert">
-            {isBusy && result === 'check' ? 'Trying it on the solution, also with other names and numbers…' : problem}
+            {isBusy && result === 'check' ? 'Running the check on the solution, with varied test data…' : problem}
           </p>
           <Button onPress={onClose}>Cancel</Button>
           <Button variant="primary" type="submit" isDisabled={isBusy}>
@@ -167,12 +167,13 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
 }
 
 function aboutCheck({ passes, fields, drawn, setUp }: FittedCheck): string {
-  if (!passes) return 'Added the check. Correct it, or the solution, until that passes.'
+  if (!passes) return 'Added the check, but the solution fails it. Fix the check or the solution.'
   return [
     'Added the check, which the solution passes.',
-    setUp.length > 0 && 'It first repeats your earlier steps, on which it depends.',
-    drawn.length > 0 && `It draws other values for ${drawn.map(({ key }) => `“${key}”`).join(', ')} on each seed.`,
-    !fields && 'It does not compare whole bodies, because the solution returned others.',
+    setUp.length > 0 && 'The check first repeats the earlier steps that it depends on.',
+    drawn.length > 0 &&
+      `The check uses different values for ${drawn.map(({ key }) => `“${key}”`).join(', ')} on each random seed.`,
+    !fields && 'Whole response bodies are not compared, because the solution’s differed from those you recorded.',
   ]
     .filter(Boolean)
     .join(' ')

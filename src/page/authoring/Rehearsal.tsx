@@ -27,7 +27,7 @@ export default function Rehearsal({ id }: { id: string }) {
         </>
       }
       actions={back}
-      failed={(error) => <NotOpened title="Correct the draft first" error={error} action={back} other={null} />}
+      failed={(error) => <NotOpened title="Fix the draft’s errors first" error={error} action={back} other={null} />}
     />
   )
 }

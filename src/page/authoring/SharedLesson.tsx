@@ -59,7 +59,7 @@ export default function SharedLesson({ link }: { link: string | undefined }) {
       about={
         <>
           <strong>This is someone else’s lesson.</strong> It is not part of this course, nobody here has reviewed it,
-          and it earns nothing towards a certificate.
+          and it does not count towards a certificate.
         </>
       }
       actions={

@@ -54,7 +54,7 @@ export function attachEditorHelp(
     event.preventDefault()
     event.stopPropagation()
     if (draft.workspace.getState().active === TEXT) void addPicture(draft, picture).then(tell)
-    else tell(`A picture goes into the text: open ${TEXT} first.`)
+    else tell(`To add a picture, open ${TEXT} first.`)
   }
   for (const type of ['paste', 'drop'] as const)
     document.addEventListener(type, take, { capture: true, signal: listening.signal })

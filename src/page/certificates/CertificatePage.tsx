@@ -6,8 +6,8 @@ import { formatLocalDay, chooseAwardEdition, isEarned, printedName, type Award }
 import type { Certificates } from './stores/open.ts'
 import { isComplete, aidOfNextPass } from '../shared/stores/progress/progress.ts'
 import { useAppStores, useProgress, useSettings } from '../shared/hooks.tsx'
-import { accountFor } from '../course/stores/lesson-account.ts'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { accountFor } from './stores/lesson-account.ts'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { useHasInstructor } from '../shared/use-has-instructor.ts'
 import { NotFound } from '../shared/NotFound.tsx'
 import { useTitle } from '../shared/use-title.ts'
@@ -33,7 +33,7 @@ export default function CertificatePage({ chosen }: { chosen: string | undefined
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <div className={styles.head}>
           <h1>Your certificate</h1>
           {awards.length > 1 && (
@@ -89,7 +89,7 @@ function Certificate({ award, certificates }: { award: Award; certificates: Cert
     <div className={styles.columns}>
       <CertificateSheet face={face} />
       <div className={styles.side}>
-        <h2>{earned ? 'You have earned it' : 'This is a preview'}</h2>
+        <h2>{earned ? 'You have earned this certificate' : 'This is a preview'}</h2>
         <label className={styles.name}>
           Your name, as it should be printed
           <input
@@ -111,12 +111,12 @@ function Afterword() {
     <div className={styles.afterword}>
       {useHasInstructor() && !school && (
         <p>
-          Your instructor may also issue signed certificates. For one of those, submit the work from each part’s record,
-          or the saved sitting of an exam.
+          Your instructor may also issue signed certificates. To get one, submit the work from each part’s record, or
+          the saved sitting of an exam.
         </p>
       )}
       <p>
-        Has someone sent you theirs? <Link href={VERIFY_PATH}>Verify a certificate</Link>
+        Has someone sent you a certificate? <Link href={VERIFY_PATH}>Verify a certificate</Link>
       </p>
     </div>
   )

@@ -3,7 +3,8 @@ import { listAwards, chooseAwardEdition } from './stores/awards.ts'
 import { finishedWith, isComplete } from '../shared/stores/progress/progress.ts'
 import { useAppStores, useProgress } from '../shared/hooks.tsx'
 import { waysToCertificate } from '../course/next-lesson.ts'
-import { findShortCourse } from '../course/short-course.ts'
+import { listPathsAsParts } from '../course/path-as-part.ts'
+import { PATH_WORDS } from '../course/path-name.ts'
 import { useHasInstructor } from '../shared/use-has-instructor.ts'
 import styles from './CertificateSection.module.css'
 
@@ -12,7 +13,7 @@ export function CertificateSection() {
   const { cards, platform, school, settings } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
   const hasInstructor = useHasInstructor()
-  const short = findShortCourse(cards)
+  const recorded = listPathsAsParts(cards).filter((path) => finishedWith(path.cards, byLesson))
   const isEarned = listAwards('', cards, {}).some((award) =>
     chooseAwardEdition(award, byLesson).cards.every(({ id }) => isComplete(byLesson[id])),
   )
@@ -33,11 +34,11 @@ export function CertificateSection() {
         {isEarned ? 'You have earned' : `${waysToCertificate(cards)} to earn`} a certificate of self-study.{' '}
         <Link href="/certificate">{isEarned ? 'Your certificate' : 'See a preview'}</Link>
       </p>
-      {short && finishedWith(short.cards, byLesson) && (
-        <p>
-          You have a <Link href={`/record/${short.id}`}>record of the short course</Link>.
+      {recorded.map(({ id, path }) => (
+        <p key={id}>
+          You have a <Link href={`/record/${id}`}>record of {PATH_WORDS[path]}</Link>.
         </p>
-      )}
+      ))}
       {platform === null && (
         <label className={styles.choice}>
           <input

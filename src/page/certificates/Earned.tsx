@@ -6,6 +6,7 @@ import type { Evidence } from '../../course/certify/self-study/evidence.ts'
 import { VERIFY_PATH } from '../../course/certify/self-study/certificate-sheet.ts'
 import { MAX_CERTIFICATE_BYTES, writeCertificate } from '../../course/certify/self-study/file.ts'
 import { writeEvidenceLink } from '../../course/certify/self-study/link.ts'
+import { tryCopy } from '../shared/clipboard.ts'
 import type { Award } from './stores/awards.ts'
 import type { Certificates } from './stores/open.ts'
 import type { LessonCard } from '../shared/stores/contract.ts'
@@ -38,12 +39,9 @@ export function Earned({ award, certificates, evidence }: Props) {
     if (!(await confirmSecrets(about, loadLesson, 'link'))) return
     const link = writeEvidenceLink(about)
     if (link === null) return say({ about, text: 'Your work is too large for a link. Send the saved file instead.' })
-    try {
-      await navigator.clipboard.writeText(link)
-      say({ about, text: 'Link copied. It contains your name and your work, and opens the verifier.' })
-    } catch {
-      say({ about, text: 'The link could not be copied. Copy it from here:', link })
-    }
+    if (await tryCopy(link))
+      return say({ about, text: 'Link copied. It contains your name and your work, and opens the verifier.' })
+    say({ about, text: 'The link could not be copied. Copy it from here:', link })
   }
   const isDisabled = evidence === null
   const current = said?.about === evidence ? said : null
@@ -72,8 +70,8 @@ export function Earned({ award, certificates, evidence }: Props) {
       </p>
       {evidence && (
         <p>
-          Its fingerprint is <code>{evidence.fingerprint}</code>. That ties a printout to the file. It changes with your
-          name, your work and the site’s version, so save the file whenever you print.
+          Its fingerprint is <code>{evidence.fingerprint}</code>. The fingerprint links a printout to the file. It
+          changes with your name, your work and the site’s version, so save the file whenever you print.
         </p>
       )}
       <Reach />
@@ -118,7 +116,7 @@ function Changed({ award, certificates }: Omit<Props, 'evidence'>) {
     <div className={styles.warning}>
       <p>
         These lessons have changed since you passed them, and the verifier uses their current checks. Verify your
-        certificate before you send it. If a lesson cannot be repeated, pass it again.
+        certificate before you send it. If a lesson shows “Could not be repeated”, pass it again.
       </p>
       <Lessons cards={changed} />
     </div>

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand/react'
 import { describeDefences, describeSolutions } from '../../course/certify/account.ts'
 import { hasAccount, type Evidence } from '../../course/certify/self-study/evidence.ts'
-import { estimateText, pointsText } from '../../course/certify/self-study/certificate-sheet.ts'
+import { estimateText, incidentsText, pointsText } from '../../course/certify/self-study/certificate-sheet.ts'
 import { longDate } from '../../course/certify/wording.ts'
 import { escapeBidi } from '../../lib/escape-bidi.ts'
 import { countText } from '../../views/reducers/units.ts'
@@ -56,11 +56,11 @@ function Reasons({ state }: { state: VerificationState }) {
   const { objection, rows, evidence } = state
   const outcome = computeOverallOutcome(state)
   if (outcome === null)
-    return <p>The evidence matches its fingerprint, but anyone can make one that does. Only grading can confirm it.</p>
+    return <p>The fingerprint matches, but anyone can make a file that matches. Grade the work to confirm it.</p>
   if (outcome === 'confirmed')
     return (
       <p>
-        This browser has graded all the work again. It passes, with {pointsText(evidence.lessons)}. That does not show
+        This browser has graded all the work again. It passes, with {pointsText(evidence.lessons)}. This does not prove
         who wrote it.
       </p>
     )
@@ -79,9 +79,9 @@ function Reasons({ state }: { state: VerificationState }) {
       {reasons.length > MAX_REASONS && <p>The list below has {reasons.length - MAX_REASONS} more.</p>}
       {outcome === 'unrepeated' && (
         <p>
-          So this site can neither confirm nor reject the certificate.
+          This site therefore cannot tell whether the certificate is correct.
           {confirmed > 0 && ` It has confirmed ${confirmed} of its ${countText(rows.length, 'lesson')}.`}
-          {objection === null && ' Its holder can pass the lessons on this site again, and save a new one.'}
+          {objection === null && ' Its holder can pass the lessons on this site again, and save a new certificate.'}
         </p>
       )}
     </>
@@ -105,7 +105,7 @@ function Grading({ state }: { state: VerificationState }) {
         <p>
           {running
             ? `Grading “${getWorkTitle(rows[running.row]!)}”. ${done} of ${rows.length} done, ${time} left.`
-            : `${done > 0 ? `${done} of ${rows.length} done. ` : ''}It takes ${time}, in a sandbox in this tab.`}
+            : `${done > 0 ? `${done} of ${rows.length} done. ` : ''}Grading takes ${time}, in a sandbox in this tab.`}
         </p>
       </div>
     </>
@@ -113,7 +113,7 @@ function Grading({ state }: { state: VerificationState }) {
 }
 
 function Claims({ evidence }: { evidence: Evidence }) {
-  const { name, kind, title, lessons, skills, covers, date, site, versions, fingerprint } = evidence
+  const { name, kind, title, lessons, skills, covers, incidents, date, site, versions, fingerprint } = evidence
   const claims = [
     ['Name', name],
     [
@@ -133,6 +133,7 @@ function Claims({ evidence }: { evidence: Evidence }) {
           ['Defences', describeDefences(lessons) || (hasAccount(evidence) ? 'None.' : 'Not recorded.')],
         ] as const)
       : []),
+    ...(incidents ? ([['Incidents', incidentsText(incidents)]] as const) : []),
     ['Skills', skills.join('; ') || 'None'],
     ['Date', longDate(date)],
     ['Saved at', `${site} (course ${versions.course || 'unknown'}, Faultline ${versions.faultline || 'unknown'})`],
@@ -158,7 +159,9 @@ function Claims({ evidence }: { evidence: Evidence }) {
       </dl>
       <p>
         If you have a printout, compare its name, score and fingerprint with these. The name and date cannot be verified
-        {kind === 'course' && ', nor can what it says of solutions and defences'}.
+        {kind === 'course' &&
+          `, nor can the claims about model solutions${incidents ? ', incidents' : ''} and defences`}
+        .
       </p>
     </section>
   )

@@ -23,15 +23,15 @@ export function Missing({ award }: { award: Award }) {
     <>
       {unfinished.length > 0 && kind === 'exam' && (
         <p>
-          Pass <Link href={`/lesson/${cards[0]!.id}`}>{cards[0]!.title}</Link> to earn it. You do not have to finish the
-          lessons first, and you can take it as often as you like. The certificate shows the points that you earned.
+          Pass <Link href={`/lesson/${cards[0]!.id}`}>{cards[0]!.title}</Link> to earn this certificate, which shows
+          your points. You do not have to finish the lessons first, and can take the exam as often as you like.
         </p>
       )}
       {unfinished.length > 0 && kind === 'course' && (
         <>
           <LessonBar cards={cards} />
           <p>
-            Finish {covers?.path === 'core' ? 'the core path' : 'every lesson'} to earn it. You have{' '}
+            Finish {covers?.path === 'core' ? 'the core path' : 'every lesson'} to earn this certificate. You have{' '}
             {countText(unfinished.length, 'lesson')} to go:
           </p>
           <Lessons cards={unfinished} />
@@ -40,8 +40,8 @@ export function Missing({ award }: { award: Award }) {
       {withoutWork.length > 0 && (
         <>
           <p>
-            A certificate carries your work. This browser has your result for the following, but not the work that
-            passed. Open each lesson and press Check again.
+            A certificate includes your work. For the lessons below, this browser has your result but not your files.
+            Open each lesson and press Check again.
             {withoutWork.some(({ isSitting }) => isSitting) &&
               ' For a drill or an exam, reopen the sitting in the browser in which you took it, or take it again.'}{' '}
             If you worked in another browser, you can also <Link href="/progress">load your progress</Link> from there.

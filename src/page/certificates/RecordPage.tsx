@@ -4,16 +4,15 @@ import { Link } from 'wouter'
 import { selectRequiredLessons } from '../../contract/course-editions.ts'
 import { aidText, defenceText, UNSUPERVISED_DEFENCE } from '../../course/certify/account.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
+import { ColumnHeads } from '../design/ColumnHeads.tsx'
 import { finishedWith } from '../shared/stores/progress/progress.ts'
 import { useAppStores, useProgress, useSettings } from '../shared/hooks.tsx'
-import { accountFor } from '../course/stores/lesson-account.ts'
+import { accountFor } from './stores/lesson-account.ts'
 import { isInherited } from '../shared/stores/progress/split-lesson-passes.ts'
 import { countText } from '../../views/reducers/units.ts'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { dateText } from '../course/dates.ts'
-import type { CoursePart } from '../course/lesson-position.ts'
-import { SHORT_COURSE } from '../course/next-lesson.ts'
-import { findPart } from '../course/short-course.ts'
+import { findPart, type PartOrPath } from '../course/path-as-part.ts'
 import { useHasInstructor } from '../shared/use-has-instructor.ts'
 import { Button } from '../design/Button.tsx'
 import { useTitle } from '../shared/use-title.ts'
@@ -21,7 +20,7 @@ import { Message } from '../shared/Message.tsx'
 import { NotFound } from '../shared/NotFound.tsx'
 import styles from './RecordPage.module.css'
 
-/** The record of a finished part or short course: a page to print, and the learner's work as a file that can be graded again. */
+/** The record of a finished part or path: a page to print, and the learner's work as a file that can be graded again. */
 export function RecordPage({ part: id }: { part: string }) {
   const { cards } = useAppStores()
   const isLoaded = useProgress((progress) => progress.loaded)
@@ -44,7 +43,7 @@ export function RecordPage({ part: id }: { part: string }) {
 }
 
 /** `added`: how many lessons the part has gained since the learner finished it. */
-function Record({ part, added }: { part: CoursePart; added: number }) {
+function Record({ part, added }: { part: PartOrPath; added: number }) {
   useTitle(`${part.title}: record`)
   const byLesson = useProgress((progress) => progress.byLesson)
   const name = useSettings((settings) => settings.name)
@@ -59,9 +58,9 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <p className={styles.kind}>
-          {title || 'Faultline'}, {part.id === SHORT_COURSE ? 'record' : `record of part ${part.order}`}
+          {title || 'Faultline'}, {part.path ? 'record' : `record of part ${part.order}`}
         </p>
         <h1>{part.title}</h1>
         <input
@@ -77,14 +76,7 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
           {last > 0 && `, the last on ${dateText(last)}`}.
         </p>
         <table className={styles.lessons}>
-          <thead>
-            <tr>
-              <th scope="col">Lesson</th>
-              <th scope="col">Points</th>
-              <th scope="col">Finished</th>
-              <th scope="col">Model solution</th>
-            </tr>
-          </thead>
+          <ColumnHeads titles={['Lesson', 'Points', 'Finished', 'Model solution']} />
           <tbody>
             {accounts.map(({ id, title, aid, defence }) => (
               <tr key={id}>
@@ -95,7 +87,7 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
                 <td>
                   {counted.some((card) => card.id === id)
                     ? `${byLesson[id]!.points} of ${byLesson[id]!.pointsMax}`
-                    : 'With its first half'}
+                    : 'Included in first half'}
                 </td>
                 <td>{dateText(byLesson[id]!.finished)}</td>
                 <td>{aidText(aid)}</td>
@@ -113,8 +105,7 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
           </tfoot>
         </table>
         <p className={styles.advisory}>
-          {added > 0 &&
-            `The ${part.id === SHORT_COURSE ? 'short course' : 'part'} has since gained ${countText(added, 'lesson')}. `}
+          {added > 0 && `The ${part.path ? 'path' : 'part'} has since gained ${countText(added, 'lesson')}. `}
           This record was made in the learner’s own browser, and is not signed. “Not used” means that the attempt that
           passed did not open the model solution; other help is not recorded.
           {accounts.some(({ defence }) => defence) && ` ${UNSUPERVISED_DEFENCE}`}
@@ -126,14 +117,14 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
   )
 }
 
-function Actions({ part }: { part: CoursePart }) {
+function Actions({ part }: { part: PartOrPath }) {
   const { progress, settings, loadLesson, school } = useAppStores()
   const hasInstructor = useHasInstructor()
   const [problem, setProblem] = useState('')
   const without = part.cards.filter(({ id }) => progress.getState().byLesson[id]?.work === undefined)
   const save = async () => {
     try {
-      const { saveRecord } = await import('../course/save-record.ts')
+      const { saveRecord } = await import('./save-record.ts')
       await saveRecord(part, settings.getState().name, progress.getState().byLesson, loadLesson)
       setProblem('')
     } catch (error) {
@@ -157,13 +148,12 @@ function Actions({ part }: { part: CoursePart }) {
           : hasInstructor && ' Submit it to your instructor, who can grade it with “faultline grade”.'}
       </p>
       <p>
-        Each finished {part.id === SHORT_COURSE ? 'lesson' : 'part'} counts towards{' '}
-        <Link href="/certificate">your certificate</Link>.
+        Each finished {part.path ? 'lesson' : 'part'} counts towards <Link href="/certificate">your certificate</Link>.
       </p>
       {without.length > 0 && (
         <p>
-          Not in the zip, because this page did not keep the work when it passed:{' '}
-          {without.map(({ title }) => title).join(', ')}. Open the lesson and check again to add it.
+          Not in the zip, because the passing files were not saved: {without.map(({ title }) => title).join(', ')}. Open
+          the lesson and check again to add it.
         </p>
       )}
       <p role="alert">{problem}</p>

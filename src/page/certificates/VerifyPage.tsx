@@ -10,7 +10,7 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Certificates } from './stores/open.ts'
 import type { Verification } from './stores/verification.ts'
 import { useAppStores } from '../shared/hooks.tsx'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
 import { useTitle } from '../shared/use-title.ts'
 import { Examination } from './Examination.tsx'
@@ -35,7 +35,7 @@ export default function VerifyPage({ given = '' }: { given: string | undefined }
   return (
     <div className={styles.page} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
       <CourseHeader />
-      <main className={page.main}>
+      <main className={`page-column ${page.main}`}>
         <div className={page.head}>
           <h1>Verify a certificate</h1>
           {opened !== null && <Button onPress={() => input.current!.click()}>Choose another file…</Button>}

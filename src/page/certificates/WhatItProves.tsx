@@ -21,11 +21,12 @@ export function WhatItProves() {
           <li>Who wrote the work. Nobody signs the certificate, and anyone can put another name on it.</li>
           <li>When it was done, how long it took, or with what help. Solutions may be public, on this site too.</li>
           <li>
-            What it says of solutions and defences. The holder’s own browser recorded that. {UNSUPERVISED_DEFENCE}
+            Its claims about solutions and defences, which the holder’s browser recorded.
+            {UNSUPERVISED_DEFENCE}
           </li>
           <li>
-            That the holder understands it, or that it was not written to fool the checks. To find out, read the work
-            and ask them about it.
+            That the holder understands the work, or that it was not written to fool the checks. To find out, read the
+            work and ask them about it.
           </li>
         </ul>
       </section>

@@ -30,7 +30,7 @@ function Sitting({ plan, record, deployments, others }: Extract<Exhibit, { kind:
         ))}
       </ol>
       <p>
-        Drawn with seed {record.seed}, and handed in at {minutesText(record.handedIn!)} of virtual time.
+        Tasks drawn with random seed {record.seed}, and handed in at {minutesText(record.handedIn!)} of virtual time.
         {deployments.length === 0 && ' Nothing was deployed.'}
       </p>
       <Paged items={deployments} size={20} noun="deployments">
@@ -67,7 +67,7 @@ export const Changes = ({ changes }: { changes: readonly Change[] }) => (
 )
 
 const Diff = memo(function Diff({ path, before, after, isGraded = true }: Change) {
-  const notes = [before === null && 'new', after === null && 'deleted', !isGraded && 'graded with the lesson’s version']
+  const notes = [before === null && 'new', after === null && 'deleted', !isGraded && 'edits ignored in grading']
   const name = escapeBidi(path)
   return (
     <figure className={styles.diff}>

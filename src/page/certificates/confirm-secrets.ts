@@ -8,6 +8,6 @@ export async function confirmSecrets({ lessons }: Evidence, loadLesson: LoadLess
   if (secrets.length === 0) return true
   const { askAboutSecrets } = await import('../shared/secrets/ask-about-secrets.tsx')
   const whyWhole =
-    'A certificate holds your work exactly as it passed. To leave them out, pass the lesson again without them.'
+    'A certificate contains your work exactly as it passed. To remove the secrets, pass the lesson again without them.'
   return (await askAboutSecrets(secrets, { what, whyWhole })) === 'include'
 }

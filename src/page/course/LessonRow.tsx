@@ -1,12 +1,14 @@
 import { Check } from 'lucide-react'
 import summaries from 'virtual:lesson-summaries'
 import { Link } from 'wouter'
+import { countText } from '../../views/reducers/units.ts'
 import type { LessonCard } from '../shared/stores/contract.ts'
 import { isComplete } from '../shared/stores/progress/progress.ts'
 import { useProgress } from '../shared/hooks.tsx'
 import type { PathName } from '../shared/stores/settings.ts'
 import { useSchoolSlots, type LessonMark } from '../shared/school-slots.ts'
 import styles from './LessonRow.module.css'
+import { hasOwnRecord, isOnPath } from './path-name.ts'
 import { hasBegun } from './result-text.ts'
 import { usePathName } from './use-path-name.ts'
 import { isUnfinished, useUnfinished } from './use-unfinished.ts'
@@ -29,17 +31,18 @@ export function LessonRow({ card }: { card: LessonCard }) {
           {mark?.note}
         </span>
         <span className={styles.facts}>
-          {card.minutes} min<span className={styles.points}>{mark?.points ?? `${card.points} points`}</span>
+          {card.minutes} min<span className={styles.points}>{mark?.points ?? countText(card.points, 'point')}</span>
         </span>
       </Link>
     </li>
   )
 }
 
-function asideText({ isOfClass, isOptional, isFurther, isInShortCourse }: LessonCard, path: PathName): string {
+function asideText(card: LessonCard, path: PathName): string {
+  const { isOfClass, isOptional, isFurther } = card
   if (isOfClass) return 'For your class'
   if (isOptional) return 'Optional'
-  if (path === 'short') return isInShortCourse ? '' : 'Not in the short course'
+  if (hasOwnRecord(path)) return isOnPath(card, path) ? '' : 'Not on your path'
   return isFurther ? 'Further study' : ''
 }
 

@@ -14,7 +14,7 @@ export function PathChoice() {
       <h2 id="path" tabIndex={-1}>
         Your path
       </h2>
-      <p>It decides which lessons are listed, and which comes next. What you have passed counts on every path.</p>
+      <p>Your path decides which lessons are listed and which is next. A passed lesson counts on every path.</p>
       <div role="radiogroup" aria-labelledby="path">
         {paths.map(({ name, title, length, about }) => (
           <label key={name}>

@@ -48,7 +48,7 @@ export function StartButton({ first }: { first: LessonCard }) {
           ))}
         </ul>
         <footer>
-          <p>You can change your path at any time, and keep all that you have done.</p>
+          <p>You can change your path at any time, without losing any progress.</p>
           <Button size="sm" onPress={() => question.current!.close()}>
             Not now
           </Button>

@@ -1,7 +1,7 @@
 import { selectRequiredLessons } from '../../contract/course-editions.ts'
 import type { LessonCard } from '../shared/stores/contract.ts'
 import type { PathName } from '../shared/stores/settings.ts'
-import { isOnPath } from './path-name.ts'
+import { hasOwnRecord, isOnPath } from './path-name.ts'
 
 export interface CoursePart {
   id: string
@@ -30,30 +30,29 @@ export interface LessonPosition {
   /** Counted among the `of` required lessons of its part, from 1. It is 0 for an optional lesson. */
   number: number
   of: number
-  /** The learner is on the short course, which has an end of its own and no reviews of parts. */
-  isShort?: boolean
+  /** The learner's path, on which its neighbours are. */
+  path?: PathName
   previous: LessonCard | undefined
   next: LessonCard | undefined
 }
 
 /** Whether a lesson is the last of its part. The part's review comes next, unless the part has only this lesson. */
-export const isFollowedByReview = ({ number, of, isShort }: LessonPosition): boolean =>
-  !isShort && number === of && number > 1
+export const isFollowedByReview = ({ number, of, path = 'all' }: LessonPosition): boolean =>
+  !hasOwnRecord(path) && number === of && number > 1
 
 /**
- * [U45] Says where a lesson is among those of its part that are on the path, or in the whole short course. Returns ''
+ * [U45] Says where a lesson is among those of its part that are on the path, or on the whole of a path with its own record. Returns ''
  * if it is not in the course.
  */
 export function placeText(cards: readonly LessonCard[], id: string, name: PathName): string {
   const card = cards.find((one) => one.id === id)
   if (card === undefined) return ''
   if (card.isOfClass) return 'For your class'
-  const isShort = name === 'short'
   const counted = selectRequiredLessons(
-    sortLessonCards(cards).filter((one) => isOnPath(one, name) && (isShort || one.part.id === card.part.id)),
+    sortLessonCards(cards).filter((one) => isOnPath(one, name) && (hasOwnRecord(name) || one.part.id === card.part.id)),
   )
   if (counted.includes(card)) return `Lesson ${counted.indexOf(card) + 1} of ${counted.length}`
-  return card.isFurther ? 'Further study' : card.isOptional ? 'Optional' : 'Not in the short course'
+  return card.isFurther ? 'Further study' : card.isOptional ? 'Optional' : 'Not on your path'
 }
 
 /**

@@ -5,7 +5,7 @@ import type { LessonProgress } from '../shared/stores/ports.ts'
 import { countText } from '../../views/reducers/units.ts'
 import type { PathName } from '../shared/stores/settings.ts'
 import { isFollowedByReview, sortLessonCards, findLessonPosition, type LessonPosition } from './lesson-position.ts'
-import { isOnPath } from './path-name.ts'
+import { hasOwnRecord, isOnPath, RECORD_IDS } from './path-name.ts'
 
 export const filterCoreLessons = (cards: readonly LessonCard[]): LessonCard[] =>
   selectRequiredLessons(cards).filter(({ isFurther }) => !isFurther)
@@ -31,8 +31,8 @@ export function getLearnerPath(
   name: PathName,
   current = '',
 ): LessonCard[] {
-  // The short course's record needs each of its lessons.
-  const skipped = name === 'short' ? [] : listTestedOutLessons(cards, byLesson)
+  // A path's own record needs each of its lessons.
+  const skipped = hasOwnRecord(name) ? [] : listTestedOutLessons(cards, byLesson)
   return cards.filter((card) => card.id === current || (isOnPath(card, name) && !skipped.includes(card)))
 }
 
@@ -44,7 +44,7 @@ export function findPositionOnPath(
   name: PathName,
 ): LessonPosition | null {
   const place = findLessonPosition(cards, id, getLearnerPath(cards, byLesson, name, id))
-  return place && { ...place, isShort: name === 'short' }
+  return place && { ...place, path: name }
 }
 
 /**
@@ -79,15 +79,12 @@ export interface NextDestination {
   button: string
 }
 
-/** In addresses, the short course takes the place of a part. */
-export const SHORT_COURSE = 'short-course'
-
 /** What follows the last lesson of a path. */
-export const getPathEnd = (isShort = false): NextDestination => ({
+export const getPathEnd = (name: PathName = 'all'): NextDestination => ({
   title: 'You have reached the end',
   note: '',
-  ...(isShort
-    ? { path: `/part/${SHORT_COURSE}/review`, button: 'What you have learned' }
+  ...(hasOwnRecord(name)
+    ? { path: `/part/${RECORD_IDS[name]}/review`, button: 'What you have learned' }
     : { path: '/certificate', button: 'Your certificate' }),
 })
 
@@ -100,7 +97,7 @@ export function findNextDestination(
 ): NextDestination {
   const cards = getLearnerPath(all, byLesson, name, id)
   const place = findLessonPosition(cards, id)
-  if (name !== 'short' && place !== null && isFollowedByReview(place))
+  if (!hasOwnRecord(name) && place !== null && isFollowedByReview(place))
     return {
       path: `/part/${place.part.id}/review`,
       title: `Review of part ${place.part.order}`,
@@ -108,7 +105,7 @@ export function findNextDestination(
       button: `Review part ${place.part.order}`,
     }
   const next = findFollowingLesson(cards, id, byLesson)
-  if (next === undefined) return getPathEnd(name === 'short')
+  if (next === undefined) return getPathEnd(name)
   return { path: `/lesson/${next.id}`, title: next.title, note: `Next, ${next.minutes} min`, button: 'Next lesson' }
 }
 

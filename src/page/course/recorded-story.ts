@@ -15,7 +15,7 @@ interface Chapter {
 export const chapters: readonly Chapter[] = [
   {
     title: 'Healthy',
-    said: 'For each order that you look up, orders asks payments whether it is paid.',
+    said: 'When you look up an order, the orders service asks payments whether it is paid.',
     from: 0,
     shows: 13.5e9,
   },

@@ -1,7 +1,6 @@
 import { useEffect } from 'react'
 import { useStore } from 'zustand/react'
 import { useAppStores } from '../shared/hooks.tsx'
-import type { IsAsked } from './stores/history.ts'
 import { unfinishedOf, type UnfinishedState, type UnfinishedApp } from './stores/unfinished.ts'
 
 /** It is up to date only in a page that calls `useWatchUnfinished`. */
@@ -12,16 +11,16 @@ export const useUnfinished = <T>(select: (state: UnfinishedState) => T): T =>
 export const isUnfinished = ({ lessons, sittings }: UnfinishedState, id: string): boolean =>
   lessons.includes(id) || sittings.some(({ lessonId, isDaily }) => lessonId === id && !isDaily)
 
-/** [U114] Follows the clock, the learner's results and what they do in other tabs. `isAsked` must not change. */
-export function useWatchUnfinished(isAsked?: IsAsked): void {
+/** [U114] Follows the clock, the learner's results and what they do in other tabs. `also` must not change. */
+export function useWatchUnfinished(also?: () => Promise<void>): void {
   const unfinished = unfinishedOf(useAppStores<UnfinishedApp>())
   useEffect(() => {
-    const refresh = () => void unfinished.getState().refresh(isAsked)
-    const stop = unfinished.getState().watch(isAsked)
+    const refresh = () => void unfinished.getState().refresh(also)
+    const stop = unfinished.getState().watch(also)
     addEventListener('focus', refresh)
     return () => {
       removeEventListener('focus', refresh)
       stop()
     }
-  }, [unfinished, isAsked])
+  }, [unfinished, also])
 }

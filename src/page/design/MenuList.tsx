@@ -9,7 +9,7 @@ export type MenuEntry =
       id: string
       title: string
       icon?: ReactNode
-      keys?: string
+      keys?: string | undefined
       danger?: boolean
       disabled?: boolean
       current?: boolean

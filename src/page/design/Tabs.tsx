@@ -82,7 +82,7 @@ export function Tabs<Id extends string>({
     onSelect(shown[next]!.id)
   }
   return (
-    <div className={classes(styles.tabs, className)}>
+    <div className={classes(styles.tabs, hasMenu && styles.compact, className)}>
       <div className={styles.bar}>
         <div ref={row} className={styles.row}>
           <div ref={list} role="tablist" aria-label={label} className={styles.list} onKeyDown={walk}>

@@ -1,6 +1,5 @@
 /** In px: a tab without its title, the button that opens the menu, and the row's own padding. See Tabs.module.css. */
-const SPACE = { narrow: { tab: 12, menu: 28, edge: 8 }, wide: { tab: 20, menu: 28, edge: 16 } }
-const NARROW = 700
+const SPACE = { tab: 12, menu: 28, edge: 8 }
 const LETTER = 7.2
 
 /**
@@ -8,7 +7,7 @@ const LETTER = 7.2
  * it moves no other tab. Widths are estimated from the titles, so that nothing has to be rendered twice.
  */
 export function countFixedTabs(titles: readonly string[], width: number, most = titles.length): number {
-  const { tab, menu, edge } = width <= NARROW ? SPACE.narrow : SPACE.wide
+  const { tab, menu, edge } = SPACE
   const widths = titles.map((title) => title.length * LETTER + tab)
   const needed = (count: number) =>
     widths.slice(0, count).reduce((sum, one) => sum + one, edge) +

@@ -3,7 +3,7 @@
  * Dialog.tsx, which only code that loads on a click may import, because it brings in react-aria-components.
  */
 export { Badge } from './Badge.tsx'
-export { Button, IconButton } from './Button.tsx'
+export { Button, IconButton, type ButtonProps } from './Button.tsx'
 export { classes } from './classes.ts'
 export { EmptyState } from './EmptyState.tsx'
 export { Kbd } from './Kbd.tsx'

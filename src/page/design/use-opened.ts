@@ -3,7 +3,7 @@ import { plainToast } from './Toast.tsx'
 
 type Opened = typeof import('./opened.ts')
 
-export const NOT_LOADED = 'This could not be loaded. Check the connection to the server that this page came from.'
+export const NOT_LOADED = 'This could not be loaded. Check your connection to this site.'
 
 /** For an action whose code has not arrived. Choosing the action again fetches it again. */
 export const reportNotLoaded = (): void => plainToast(NOT_LOADED)

@@ -17,7 +17,7 @@ import { useIsPhone } from '../shared/use-media-query.ts'
 import type { EditorApp } from './stores/ports.ts'
 import styles from './CodeEditor.module.css'
 
-const Markers = lazyOptional(() => import('./Markers.tsx'), 'The marks for problems')
+const Markers = lazyOptional(() => import('./Markers.tsx'), 'The problem markers')
 
 /** An editor that is mounted again must not jump to a place that it has already shown. */
 const revealed = new WeakSet<object>()
@@ -106,7 +106,7 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
           </Button>
         }
       >
-        Check the connection to the server that this page came from. Running and checking work without it.
+        Check your connection to this site. Run and Check still work without the editor.
       </EmptyState>
     )
   }
@@ -133,11 +133,11 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
       )}
       {binary !== null && (
         <EmptyState title={`This is ${describeBinary(binary)}`}>
-          It cannot be shown as text. Your services get it unchanged.
+          This file cannot be shown as text. Your services get it unchanged.
         </EmptyState>
       )}
       {active === '' && (
-        <EmptyState title="No file is open">Choose one in the file tree, or press Ctrl+K and type its name.</EmptyState>
+        <EmptyState title="No file is open">Choose a file in the tree, or press Ctrl+K and type its name.</EmptyState>
       )}
       {/* Menus of the editor open beside it, and take their colours from a parent with this class. */}
       <div

@@ -38,11 +38,8 @@ export interface EditorHandle {
   scrollTo(path: string, line: number): void
   markFailure(marks: readonly FailureMark[]): void
   focus(): void
-  /**
-   * Calls back when the code has the focus or the pointer moves over it, but never immediately. Returns a function that
-   * cancels this.
-   */
-  whenApproached(action: () => void): () => void
+  /** Calls back whenever the code gets the focus, and now if it has it. Returns a function that ends this. */
+  whenFocused(action: () => void): () => void
   /** Returns from a library's file to the workspace's. */
   leaveLibrary(): void
   /** Inserts text at an offset of the open file, and leaves the cursor after it. */
@@ -280,17 +277,10 @@ export function mountEditor(
     },
     markFailure: createFailureMarks(editor, modelAt),
     focus: () => editor.focus(),
-    whenApproached(action) {
-      const [focused, pointed, timer] = [
-        editor.onDidFocusEditorText(action),
-        editor.onMouseMove(action),
-        editor.hasTextFocus() ? setTimeout(action) : undefined,
-      ]
-      return () => {
-        focused.dispose()
-        pointed.dispose()
-        clearTimeout(timer)
-      }
+    whenFocused(action) {
+      const listener = editor.onDidFocusEditorText(action)
+      if (editor.hasTextFocus()) action()
+      return () => listener.dispose()
     },
     write(offset, text) {
       const model = editor.getModel()

@@ -16,7 +16,7 @@ export function explainPythonKeys(editor: monaco.editor.ICodeEditor): void {
     const { help } = diagnosticsStore.getState()
     if (subject === undefined) return
     if (editor.getModel()?.getLanguageId() !== 'python') plainToast(`${subject} only in Python files.`)
-    else if (help === 'failed') plainToast(`${subject} only with the help for Python, which did not load.`)
-    else if (help !== 'ready') plainToast(`${subject} once the help for Python has loaded.`)
+    else if (help === 'failed') plainToast(`${subject} only with Python language support, which did not load.`)
+    else if (help !== 'ready') plainToast(`${subject} once Python language support has loaded.`)
   })
 }

@@ -4,15 +4,16 @@ import { Link } from 'wouter'
 import { useAppStores, useProgress } from '../shared/hooks.tsx'
 import { nextTask } from '../shared/idle.ts'
 import { useTitle } from '../shared/use-title.ts'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
 import { groupByPart } from '../course/lesson-position.ts'
+import { hasOwnRecord } from '../course/path-name.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { useWatchUnfinished } from '../course/use-unfinished.ts'
 import { AfterFrames } from './AfterFrames.tsx'
 import { isReadyForIncident } from './incident.ts'
 import { useHasBegun } from './use-has-begun.ts'
-import { useIsAsked } from '../practice/daily/use-is-asked.ts'
+import { useRefreshReview } from '../practice/daily/use-is-asked.ts'
 import { useLoaded } from '../shared/use-loaded.ts'
 import { Welcome } from './Welcome.tsx'
 import { PuzzleInvitation } from './PuzzleInvitation.tsx'
@@ -40,7 +41,7 @@ function useHome(isNeeded: boolean) {
 export function CourseIndex() {
   useTitle('')
   const parts = groupByPart(useAppStores().cards)
-  useWatchUnfinished(useIsAsked())
+  useWatchUnfinished(useRefreshReview())
   const hasBegun = useHasBegun()
   const { Home, hasFailed } = useHome(hasBegun !== false)
   const name = usePathName()
@@ -61,7 +62,7 @@ export function CourseIndex() {
             <PuzzleInvitation />
             <Today />
             <AfterFrames count={isGradual ? 1 : 0}>
-              {parts.length > 1 && name !== 'short' && <CourseOverview parts={parts} />}
+              {parts.length > 1 && !hasOwnRecord(name) && <CourseOverview parts={parts} />}
               {below && <below.CourseList hasBegun={hasBegun} isGradual={isGradual} />}
               {problem !== '' && (
                 <p className={styles.none}>
@@ -84,7 +85,7 @@ function Today() {
     <section className={styles.today} aria-labelledby="today">
       <Siren aria-hidden="true" />
       <h2 id="today">The incident of the day</h2>
-      <p>Ten minutes on call: find the fault and deploy a fix. Everyone gets the same incident, and one attempt.</p>
+      <p>Go on call: find the fault and deploy a fix, in your own project if you have one.</p>
       <Link href="/today">Go to today’s incident</Link>
     </section>
   )

@@ -33,7 +33,7 @@ export function CourseList({ hasBegun, isGradual }: Props & { hasBegun: boolean 
       <PathChoice />
       <p className={styles.download}>
         <Link href="/offline">Download for offline use</Link>: a part, or the whole course.{' '}
-        <Link href="/review">Review for ten minutes a day</Link>, so that it sticks.
+        <Link href="/review">Review for ten minutes a day</Link>, to remember what you learn.
       </p>
       {cards.length === 0 && (
         <p className={styles.none}>This build has no lessons. Add a folder under lessons/ and build again.</p>
@@ -125,9 +125,9 @@ function WhereLabsRun() {
     return <>Everything runs in this tab: your code, its network, its clock. {sent ?? 'Nothing is sent anywhere.'}</>
   return (
     <>
-      Labs run on the host at {host} on this machine: Run, Check and the terminal send it your code, and a lab’s
-      published ports are real ports. {sent ?? 'Nothing leaves this machine.'} When the host stops, so do its labs; your
-      edits stay in this browser.
+      Labs run on the host at {host} on this computer: Run, Check and the terminal send your code there, and a lab’s
+      published ports are real ports. {sent ?? 'Nothing leaves this computer.'} When the host stops, so do its labs;
+      your edits stay in this browser.
     </>
   )
 }
@@ -154,8 +154,8 @@ function Finishing() {
         ) : (
           <p>
             {waysToCertificate(cards)} to earn <Link href="/certificate">your certificate</Link>, marked “self-study,
-            not supervised”. It carries your work, so anyone can <Link href="/verify">verify it</Link>: their own
-            browser grades that work again.
+            not supervised”. It contains your work, so anyone can <Link href="/verify">verify it</Link>: their browser
+            regrades that work.
           </p>
         )}
       </div>
@@ -173,30 +173,26 @@ function OwnFolder() {
       </h2>
       <ul>
         {openHosted !== null && (
-          <li>
-            <Link href="/host" className={rows.lesson}>
-              <span className={rows.state} />
-              <span className={rows.text}>
-                <span className={rows.lessonTitle}>The host’s own lab</span>
-                <span className={rows.summary}>
-                  What the host runs from its folder: inspect it, send it requests, break it.
-                </span>
-              </span>
-            </Link>
-          </li>
+          <OwnRow href="/host" title="The host’s own lab">
+            The lab that the host runs from its folder: inspect it, send it requests, break it.
+          </OwnRow>
         )}
-        <li>
-          <Link href="/folder" className={rows.lesson}>
-            <span className={rows.state} />
-            <span className={rows.text}>
-              <span className={rows.lessonTitle}>Open a folder</span>
-              <span className={rows.summary}>
-                Run, break and check services on your computer. Your edits are saved to the folder.
-              </span>
-            </span>
-          </Link>
-        </li>
+        <OwnRow href="/folder" title="Open a folder">
+          Run, break and check services on your computer. Your edits are saved to the folder.
+        </OwnRow>
       </ul>
     </section>
   )
 }
+
+const OwnRow = ({ href, title, children }: { href: string; title: string; children: string }) => (
+  <li>
+    <Link href={href} className={rows.lesson}>
+      <span className={rows.state} />
+      <span className={rows.text}>
+        <span className={rows.lessonTitle}>{title}</span>
+        <span className={rows.summary}>{children}</span>
+      </span>
+    </Link>
+  </li>
+)

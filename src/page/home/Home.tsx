@@ -6,13 +6,13 @@ import { listPaths } from '../course/paths.ts'
 import { TestedOut } from '../course/TestedOut.tsx'
 import { usePath } from '../course/use-path.ts'
 import styles from './Home.module.css'
-import { NextMilestone } from './NextMilestone.tsx'
+import { NextGoal } from './NextGoal.tsx'
 import { Resume } from './Resume.tsx'
-import { ReviewsDue } from './ReviewsDue.tsx'
+import { ReviewsDue } from '../practice/daily/ReviewsDue.tsx'
 import { StudyDays } from './StudyDays.tsx'
 import { Unfinished } from './Unfinished.tsx'
 
-/** [D29] The top of the first page, for a learner who has begun. In a class, its agenda takes the milestone's place. */
+/** [D29] The top of the first page, for a learner who has begun. In a class, its agenda takes the goal's place. */
 export function Home() {
   const { title, cards } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
@@ -36,9 +36,9 @@ export function Home() {
       <Unfinished besidesNext={!agenda} />
       <div className={styles.cards}>
         {agenda ? <div className={styles.agenda}>{agenda}</div> : <Resume />}
-        <ReviewsDue />
+        <ReviewsDue figureClass={styles.figure} />
         <StudyDays />
-        {!agenda && <NextMilestone />}
+        {!agenda && <NextGoal />}
       </div>
     </div>
   )

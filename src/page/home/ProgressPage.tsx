@@ -5,13 +5,13 @@ import { finishedWith } from '../shared/stores/progress/progress.ts'
 import { useAppStores, useProgress } from '../shared/hooks.tsx'
 import { CertificateSection } from '../certificates/CertificateSection.tsx'
 import { BackupSection } from '../device/backup/BackupSection.tsx'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
 import { groupByPart, sortLessonCards, placeText, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
 import { finishedText, getPathEnd, lengthText, summariseProgress, listTestedOutLessons } from '../course/next-lesson.ts'
 import { PathChoice } from '../course/PathChoice.tsx'
-import { PATH_WORDS } from '../course/paths.ts'
+import { hasOwnRecord, PATH_WORDS } from '../course/path-name.ts'
 import { StartButton } from '../course/StartButton.tsx'
 import { TestedOut } from '../course/TestedOut.tsx'
 import { Incidents, Results } from './Results.tsx'
@@ -20,23 +20,25 @@ import { onPath, useNextLesson, usePath } from '../course/use-path.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { useTitle } from '../shared/use-title.ts'
 import { useUnfinished, useWatchUnfinished } from '../course/use-unfinished.ts'
-import { ReviewsDue } from './ReviewsDue.tsx'
+import { ReviewsDue } from '../practice/daily/ReviewsDue.tsx'
 import { Unfinished } from './Unfinished.tsx'
-import { useIsAsked } from '../practice/daily/use-is-asked.ts'
+import { useRefreshReview } from '../practice/daily/use-is-asked.ts'
+import { IncidentLog } from '../incidents/IncidentLog.tsx'
 import { MemorySection } from '../lab/memory/MemorySection.tsx'
+import home from './Home.module.css'
 import styles from './ProgressPage.module.css'
 
 /** [U42] Shows how far the learner is and what comes next, and lets them back up their work. */
 export function ProgressPage() {
   useTitle('Your progress')
-  useWatchUnfinished(useIsAsked())
+  useWatchUnfinished(useRefreshReview())
   const { cards } = useAppStores()
   const isLoaded = useUnfinished((unfinished) => unfinished.isLoaded)
   const sittings = sortLessonCards(cards).filter(({ isSitting }) => isSitting)
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Your progress</h1>
         <Unfinished besidesNext />
         {isLoaded && (
@@ -52,8 +54,9 @@ export function ProgressPage() {
               <PathChoice />
             </div>
             <div className={styles.side}>
+              <IncidentLog />
               <CertificateSection />
-              <ReviewsDue />
+              <ReviewsDue figureClass={home.figure} />
               <BackupSection />
               <MemorySection />
               {cards.some(({ daily }) => daily) && <Incidents />}
@@ -86,7 +89,7 @@ function Summary() {
       </p>
       <LessonBar cards={path} />
       <p>
-        {name === 'short' && 'You are on the short course. '}
+        {hasOwnRecord(name) && `You are on ${PATH_WORDS[name]}. `}
         {points > 0 && `${points} of ${countText(pointsMax, 'point')}. `}
         {minutesLeft > 0 && `About ${lengthText(minutesLeft)} to go. `}A lesson is finished when all of its checks have
         passed, and a finished part gives you a record.
@@ -106,12 +109,12 @@ function NextStep() {
     return (
       <section className={styles.next} aria-labelledby="next">
         <h2 id="next">You have finished {PATH_WORDS[name]}</h2>
-        {name === 'short' ? (
-          <Link href={getPathEnd(true).path} className={cta.link}>
-            {getPathEnd(true).button}
+        {hasOwnRecord(name) ? (
+          <Link href={getPathEnd(name).path} className={cta.link}>
+            {getPathEnd(name).button}
           </Link>
         ) : (
-          <p>A part has a record to print or save once you have passed all its lessons.</p>
+          <p>Once you have passed all the lessons of a part, you get a record to print or save.</p>
         )}
       </section>
     )
@@ -120,7 +123,7 @@ function NextStep() {
     <section className={styles.next} aria-labelledby="next">
       <h2 id="next">Next: {next.title}</h2>
       <p>
-        {name === 'short' ? place : `Part ${next.part.order}, ${place.toLowerCase()}`} · {next.minutes} min
+        {hasOwnRecord(name) ? place : `Part ${next.part.order}, ${place.toLowerCase()}`} · {next.minutes} min
       </p>
       {Object.keys(byLesson).length === 0 && !hasEdits ? (
         <StartButton first={next} />
@@ -149,7 +152,7 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
       <p>
         {finishedWith(cards, byLesson) !== null ? (
           <Link href={`/record/${id}`}>Your record</Link>
-        ) : name === 'short' ? (
+        ) : hasOwnRecord(name) ? (
           own === cards ? (
             'For later'
           ) : (

@@ -50,9 +50,9 @@ export function Incidents() {
         {incidents === 'failed'
           ? 'Your incidents could not be loaded. Reload the page to try again.'
           : incidents.length === 0
-            ? 'Ten minutes on call, with a new incident every day.'
-            : `You have passed ${incidents.filter(({ passed }) => passed).length} of ${countText(incidents.length, 'incident')}. ` +
-              'This list stays in this browser.'}{' '}
+            ? 'Go on call, with a new incident every day.'
+            : `You have passed ${incidents.filter(({ passed }) => passed).length} of ${countText(incidents.length, 'incident')} from the drill. ` +
+              'This list is stored only in this browser.'}{' '}
         <Link href="/today">Open today’s incident</Link>
       </p>
       {incidents !== 'failed' && incidents.length > 0 && (

@@ -6,7 +6,7 @@ import { useAppStores, useProgress, useSettings } from '../shared/hooks.tsx'
 import { placeText } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
 import { getPathEnd } from '../course/next-lesson.ts'
-import { PATH_WORDS } from '../course/paths.ts'
+import { hasOwnRecord, PATH_WORDS } from '../course/path-name.ts'
 import { useNextLesson } from '../course/use-path.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import styles from './Home.module.css'
@@ -18,7 +18,7 @@ export function Resume() {
   const next = useNextLesson()
   const name = usePathName()
   if (next !== undefined) return <Lesson key={next.id} card={next} />
-  const { path, button } = getPathEnd(name === 'short')
+  const { path, button } = getPathEnd(name)
   return (
     <section className={styles.resume} aria-labelledby="resume">
       <h2 id="resume">Finished</h2>
@@ -42,7 +42,7 @@ function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
       <h2 id="resume">{isBegun ? 'Where you stopped' : 'Your next lesson'}</h2>
       <p className={styles.figure}>{title}</p>
       <p>
-        {name !== 'short' && `Part ${part.order} · `}
+        {!hasOwnRecord(name) && `Part ${part.order} · `}
         {placeText(cards, id, name)} · {minutes} min
       </p>
       <p className={styles.step}>

@@ -37,7 +37,7 @@ export default function UnfinishedList(props: Pick<UnfinishedState, 'lessons' | 
             key={id}
             href={`/defend/${id}`}
             title={`Your defence of “${titleOf(id)}”`}
-            text="Your answers are kept."
+            text="Your answers are saved."
           />
         ))}
         {lessonRows.slice(0, LISTED)}

@@ -1,10 +1,10 @@
 import { Link } from 'wouter'
 import { useAppStores } from '../shared/hooks.tsx'
 import { useSchoolSlots } from '../shared/school-slots.ts'
-import { lengthText, summariseProgress } from '../course/next-lesson.ts'
+import { lengthText } from '../course/next-lesson.ts'
+import { hasOwnRecord, PATH_WORDS } from '../course/path-name.ts'
 import { listPaths } from '../course/paths.ts'
 import { RecordedRun } from '../course/RecordedRun.tsx'
-import { findShortCourse } from '../course/short-course.ts'
 import { StartButton } from '../course/StartButton.tsx'
 import { useNextLesson } from '../course/use-path.ts'
 import styles from './Welcome.module.css'
@@ -59,9 +59,8 @@ export function Welcome() {
 /** Begins a sentence that ends with the certificate. It names the shortest path. */
 function Length() {
   const { cards } = useAppStores()
-  const short = findShortCourse(cards)
-  if (short)
-    return `Take the short course in about ${lengthText(summariseProgress(short.cards, {}).minutes)}, or go on to`
   const [shortest] = listPaths(cards)
+  if (shortest && hasOwnRecord(shortest.name))
+    return `Take ${PATH_WORDS[shortest.name]} in about ${lengthText(shortest.minutes)}, or go on to`
   return shortest ? `${shortest.name === 'core' ? 'The core path has ' : ''}${shortest.length}, and` : 'It ends with'
 }

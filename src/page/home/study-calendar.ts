@@ -1,5 +1,5 @@
 import type { LessonProgress } from '../shared/stores/ports.ts'
-import { groupReviewAttempts } from '../course/stores/history.ts'
+import { groupReviewAttempts } from '../practice/review/stores/history.ts'
 import { toLocalDay } from '../shared/stores/progress/study-days.ts'
 
 /** [D30] The days that the page has noted, and those on which a lesson was passed or an item reviewed. In order. */

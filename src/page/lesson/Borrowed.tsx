@@ -11,8 +11,8 @@ export function Borrowed({ className }: { className?: string | undefined }) {
   if (useProgress(({ byLesson }) => byLesson[id]?.aid) !== 'solution') return null
   return (
     <p className={className}>
-      You passed with the solution, as your record and certificate say.
-      {testsOut && ' That finishes the lesson, but does not test you out of its part.'}{' '}
+      You passed using the solution. Your record and certificate say so.
+      {testsOut && ' The lesson is finished, but you cannot skip the rest of its part.'}{' '}
       <Button size="sm" onPress={() => command('reset-all')}>
         Start over without it…
       </Button>

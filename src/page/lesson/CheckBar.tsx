@@ -1,22 +1,14 @@
 import { Suspense } from 'react'
 import { filterUndecided } from '../../contract/check-outcome.ts'
+import { countText } from '../../views/reducers/units.ts'
 import { describeEarlyFailures, summariseChecks } from '../shared/stores/progress/check-summary.ts'
-import {
-  isOwnProject,
-  useCheckCount,
-  useChecks,
-  useLesson,
-  useLessonStores,
-  useRun,
-  useWorkspace,
-  isLive,
-  type Sheet,
-} from '../lab/index.ts'
+import { isOwnProject, useCheckCount, useChecks, useLesson, useLessonStores, useRun, type Sheet } from '../lab/index.ts'
 import { HOSTED_LESSON_ID } from '../shared/stores/reserved-lesson-ids.ts'
 import { afterIdleWork } from '../shared/idle.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
 import { anchorOf, useIsOwnLesson, useIsShown } from '../workbench/introduced-controls.ts'
+import { useMainAction } from '../workbench/use-main-action.ts'
 import { usePassed } from './use-passed.ts'
 import { lazyOptional, lazyPart } from '../design/lazy.tsx'
 import styles from './CheckBar.module.css'
@@ -25,6 +17,10 @@ const Passed = lazyPart(() => import('./Passed.tsx'))
 const StepBar = lazyOptional(async () => {
   await afterIdleWork()
   return import('./StepBar.tsx')
+})
+const CheckMenu = lazyOptional(async () => {
+  await afterIdleWork()
+  return { default: (await import('./StepBar.tsx')).CheckMenu }
 })
 
 /** The current step or what the learner has achieved, and Check. A phone has it below the code and the lab too. */
@@ -38,31 +34,27 @@ export function CheckBar({ sheet = 'prose' }: { sheet?: Sheet }) {
       <Suspense fallback={!isPassed && <div className={styles.reserved} />}>
         {isPassed && sheet === 'prose' ? <Passed /> : hasSteps && <StepBar isPassed={isPassed} />}
       </Suspense>
-      {hasCheck && sheet !== 'panels' && <CheckRow isPassed={isPassed} />}
+      {hasCheck && sheet !== 'panels' && <CheckRow isPassed={isPassed} hasSteps={hasSteps} />}
     </>
   )
 }
 
-/**
- * The Check button, with the result in a line; the panel has the details. Until something has run, Run is the main
- * action and Check is less prominent.
- */
-function CheckRow({ isPassed }: { isPassed: boolean }) {
+/** The Check button, with the result in a line; the panel has the details. */
+function CheckRow({ isPassed, hasSteps }: { isPassed: boolean; hasSteps: boolean }) {
   const command = useCommand()
   const { id } = useLesson()
   const isRunning = useChecks((checks) => checks.status === 'running')
-  const live = useRun(isLive)
+  const isMain = useMainAction() === 'check' && !isPassed
   const hasChecks = useCheckCount() > 0
-  const isEdited = useWorkspace((workspace) => workspace.files !== workspace.start && workspace.isEdited())
+  const look = { variant: isMain ? 'primary' : 'secondary', isDisabled: isRunning || !hasChecks } as const
   return (
     <div className={styles.bar} style={{ anchorName: anchorOf('check') }}>
-      <Button
-        variant={!isPassed && (live || isEdited) ? 'primary' : 'secondary'}
-        isDisabled={isRunning || !hasChecks}
-        onPress={() => command('check')}
-      >
-        {isRunning ? 'Checking…' : 'Check'}
-      </Button>
+      <div className={styles.split}>
+        <Button {...look} onPress={() => command('check')}>
+          {isRunning ? 'Checking…' : 'Check'}
+        </Button>
+        <Suspense>{hasSteps && !isPassed && <CheckMenu {...look} />}</Suspense>
+      </div>
       {/* announce-lab.ts tells screen readers the result, without counting the runs aloud. */}
       <div className={styles.outcome} role="status" aria-live="off">
         {hasChecks ? (
@@ -111,7 +103,7 @@ function Outcome() {
   const tally = [failed > undecided && `${failed - undecided} failed`, undecided > 0 && `${undecided} undecided`]
     .filter(Boolean)
     .join(', ')
-  const points = verdict === null || !isGraded ? '' : `, ${verdict.points} of ${verdict.pointsMax} points`
+  const points = verdict === null || !isGraded ? '' : `, ${verdict.points} of ${countText(verdict.pointsMax, 'point')}`
   if (isStale) return `Edited since the last check (${failed === 0 ? 'all passed' : tally}).`
   if (failed === 0)
     return (

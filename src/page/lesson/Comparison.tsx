@@ -33,15 +33,15 @@ function StepSolution({ id }: { id: string }) {
     const store = await versions!()
     await store.getState().load()
     const result = store.getState().restore({ edits: computeFileEdits(lesson.start, after) })
-    if (result === 'restored') offerUndo(workspace, `Your files now have the solution of “${title}”.`, plainToast)
+    if (result === 'restored') offerUndo(workspace, `Your files now contain the solution to “${title}”.`, plainToast)
     else
-      plainToast(result === 'same' ? 'Your files already have this solution.' : 'Another tab is editing these files.')
+      plainToast(result === 'same' ? 'Your files already match this solution.' : 'Another tab is editing these files.')
     ui.getState().compare(null)
   }
   return (
     <Pane
       title={`Solution: ${title}`}
-      note={`Using it replaces ${lesson.milestone ? 'your whole project' : 'your files'} with the model solution up to this step. Your own work is kept as an earlier version.`}
+      note={`Using this solution replaces ${lesson.milestone ? 'your whole project' : 'your files'} with the model solution up to this step. Your own work is kept as an earlier version.`}
       before={before}
       after={after}
       labels={['Before this step', 'After this step']}
@@ -74,7 +74,7 @@ function Change() {
   return (
     <Pane
       title="A change that passes the checks"
-      note={`The lab found it by trial, so there may be a better one.${edits ? '' : ' You have edited these lines since, so make it by hand.'}`}
+      note={`Found by trial and error, so there may be a better fix.${edits ? '' : ' You have edited these lines since, so apply it by hand.'}`}
       before={checked}
       after={after}
       labels={['As checked', 'With the change']}

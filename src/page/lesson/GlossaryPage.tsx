@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import type { GlossaryTerm } from '../shared/stores/contract.ts'
 import { useAppStores } from '../shared/hooks.tsx'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { useGlossary } from '../course/use-glossary.ts'
 import { useHeadingOfAddress } from './early/use-heading-of-address.ts'
 import { useTitle } from '../shared/use-title.ts'
@@ -14,14 +14,12 @@ export function GlossaryPage() {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Glossary</h1>
         <p className={styles.lede}>
           The terms used in this course. In a lesson, select a term’s first use to see its definition.
         </p>
-        {terms?.length === 0 && (
-          <p>There are no terms here, or they could not be loaded. Reload the page to try again.</p>
-        )}
+        {terms?.length === 0 && <p>The glossary is empty or could not be loaded. Reload the page to try again.</p>}
         {terms !== undefined && terms.length > 0 && <Terms terms={terms} />}
       </main>
     </>

@@ -10,7 +10,7 @@ import styles from './LessonEnd.module.css'
 export function LessonEnd() {
   const place = useLessonPosition(useLesson().id)
   if (place === null) return null
-  const end = getPathEnd(place.isShort)
+  const end = getPathEnd(place.path)
   return (
     <nav className={styles.end} aria-label="Previous and next lessons">
       {place.previous !== undefined && <Way word="Previous" card={place.previous} />}

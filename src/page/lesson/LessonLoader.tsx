@@ -3,7 +3,6 @@ import { CloudOff } from 'lucide-react'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { RunLink } from '../../contract/link.ts'
 import { useAppStores } from '../shared/hooks.tsx'
-import { Button } from '../design/Button.tsx'
 import { EarlyLesson } from './early/EarlyLesson.tsx'
 import { Message } from '../shared/Message.tsx'
 import { NotFound } from '../shared/NotFound.tsx'
@@ -16,7 +15,7 @@ export function LessonLoader({ id, link }: { id: string; link?: RunLink }) {
   const known = cards.find((card) => card.id === id)
   const open = useCallback(async () => openLesson(await loadLesson(id, link), link), [id, link, loadLesson, openLesson])
   const text = useText(id)
-  if (known === undefined) return <NotFound what={link === undefined ? 'This lesson' : 'The lesson of this link'} />
+  if (known === undefined) return <NotFound what={link === undefined ? 'This lesson' : 'The lesson in this link'} />
   return (
     <Opened
       title={known.title}
@@ -24,16 +23,8 @@ export function LessonLoader({ id, link }: { id: string; link?: RunLink }) {
       // The banner of a shared run would move the early text.
       {...(link === undefined && { early: <EarlyLesson id={id} title={known.title} lesson={text} /> })}
       failed={(error, again) => (
-        <Message
-          title="The lesson could not be loaded"
-          icon={<CloudOff />}
-          action={
-            <Button variant="primary" onPress={again}>
-              Try again
-            </Button>
-          }
-        >
-          <p>Check the connection to the server that this page came from.</p>
+        <Message title="The lesson could not be loaded" icon={<CloudOff />} onRetry={again}>
+          <p>Check your connection to this site.</p>
           <p>{error.message}</p>
         </Message>
       )}

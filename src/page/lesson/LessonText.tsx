@@ -2,7 +2,7 @@ import { useMemo, type ComponentProps } from 'react'
 import type { Lesson, ProseSection } from '../../contract/lesson.ts'
 import { OpeningHeading } from './OpeningHeading.tsx'
 import styles from '../design/Prose.module.css'
-import { sectionsHtml, textHtml } from './text-html.ts'
+import { sectionsHtml, textHtml } from './text/text-html.ts'
 
 /** Renders only a lesson's text. */
 export function LessonText({ lesson, children, ...article }: { lesson: Lesson } & ComponentProps<'article'>) {

@@ -40,7 +40,7 @@ export default function MilestoneFiles({ beginnings: { own, model } }: { beginni
             : 'You are working on this milestone’s own copy of the project.'}
         {isOwn &&
           own!.leftOut.length > 0 &&
-          ` Your changes to these given files stay there: ${own!.leftOut.join(', ')}.`}
+          ` Your changes to these provided files were not copied: ${own!.leftOut.join(', ')}.`}
       </p>
       {own !== null && !isOwn && (
         <Button size="sm" isDisabled={isDisabled} onPress={() => offer(own)}>

@@ -4,11 +4,11 @@ import { useLesson, useLessonStores } from '../lab/index.ts'
 import { listSectionSteps } from '../course/stores/passed-steps.ts'
 import { goToHeading, sectionInView } from '../course/headings.ts'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
-import { IconButton, Menu } from '../design/index.ts'
+import { Button, Menu } from '../design/index.ts'
 import { useDoneSteps } from './use-done-steps.ts'
 
 /** Lists the headings of the text, and shows the reader's position and the completed exercises. */
-export function Outline() {
+export function Outline({ isTight }: { isTight: boolean }) {
   const { id: lessonId, prose } = useLesson()
   const { ui } = useLessonStores()
   const done = useDoneSteps()
@@ -28,9 +28,9 @@ export function Outline() {
   }))
   return (
     <Menu label="In this lesson" entries={entries} onOpen={() => setHere(sectionInView(prose, 1 / 3))}>
-      <IconButton label="In this lesson">
-        <TableOfContents />
-      </IconButton>
+      <Button variant="quiet" icon={<TableOfContents aria-hidden />}>
+        <span className={isTight ? 'visually-hidden' : undefined}>Contents</span>
+      </Button>
     </Menu>
   )
 }

@@ -7,7 +7,9 @@ import { countText } from '../../views/reducers/units.ts'
 import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
 import { getLearnerPath, getPathEnd, lengthText, nextLesson, summariseProgress } from '../course/next-lesson.ts'
-import { findPathAfter, PATH_WORDS } from '../course/paths.ts'
+import { hasOwnRecord, PATH_WORDS } from '../course/path-name.ts'
+import { findPathAfter } from '../course/paths.ts'
+import type { PathName } from '../shared/stores/settings.ts'
 import { usePath } from '../course/use-path.ts'
 import styles from './PartPage.module.css'
 
@@ -17,7 +19,7 @@ export function AfterPart({ part }: { part: CoursePart }) {
   const { path, name } = usePath()
   const next = groupByPart(path).find(({ order }) => order > part.order)
   if (next === undefined) {
-    const end = getPathEnd(name === 'short')
+    const end = getPathEnd(name)
     return (
       <Onward href={end.path} button={end.button}>
         This is the last part of {PATH_WORDS[name]}.
@@ -28,23 +30,23 @@ export function AfterPart({ part }: { part: CoursePart }) {
   return (
     <Onward href={`/part/${next.id}`} button="Next part">
       Part {next.order}, {next.title}: {countText(lessons, 'lesson')}, about {lengthText(minutes)}.{' '}
-      {name !== 'short' && next.topics?.join(' · ')}
+      {!hasOwnRecord(name) && next.topics?.join(' · ')}
     </Onward>
   )
 }
 
-/** What is left of the short course, or else the longer path that it is the beginning of. */
-export function AfterShortCourse() {
+/** What is left of a path with its own record, or else the longer path that it is the beginning of. */
+export function AfterPath({ own }: { own: PathName }) {
   const { cards, settings } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const open = nextLesson(getLearnerPath(cards, byLesson, 'short'), '', byLesson)!
+  const open = nextLesson(getLearnerPath(cards, byLesson, own), '', byLesson)!
   if (!isComplete(byLesson[open.id]))
     return (
       <Onward href={`/lesson/${open.id}`} button="Continue">
         {open.title}. Your record appears here once you have passed every lesson.
       </Onward>
     )
-  const { name } = findPathAfter(cards, 'short')!
+  const { name } = findPathAfter(cards, own)!
   const path = getLearnerPath(cards, byLesson, name)
   const { lessons, finished, minutesLeft } = summariseProgress(path, byLesson)
   if (finished === lessons)
@@ -57,7 +59,7 @@ export function AfterShortCourse() {
   return (
     <Onward
       href={`/lesson/${next.id}`}
-      button={`Go on with ${PATH_WORDS[name]}`}
+      button={`Continue with ${PATH_WORDS[name]}`}
       onFollow={() => settings.getState().choosePath(name)}
     >
       You have already passed {finished} of the {lessons} lessons of {PATH_WORDS[name]}, which ends with a certificate.

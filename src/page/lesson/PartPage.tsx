@@ -2,7 +2,7 @@ import { ArrowRight } from 'lucide-react'
 import { Link } from 'wouter'
 import { isComplete } from '../shared/stores/progress/progress.ts'
 import { useAppStores, useProgress } from '../shared/hooks.tsx'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { LessonRow } from '../course/LessonRow.tsx'
 import { summariseProgress, standingText, selectCountedLessons } from '../course/next-lesson.ts'
 import { groupByPart } from '../course/lesson-position.ts'
@@ -33,7 +33,7 @@ export function PartPage({ part: id }: { part: string }) {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <p className={styles.kind}>Part {part.order}</p>
         <h1>{part.title}</h1>
         {opening !== undefined && (

@@ -1,18 +1,17 @@
 import { Check, X } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { hasOwnPython } from '../course/stores/own-code.ts'
 import { summariseChecks } from '../shared/stores/progress/check-summary.ts'
 import { useChecks, useLesson, useLessonStores, useUi } from '../lab/index.ts'
 import { useProgress, useAppStores } from '../shared/hooks.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
-import { findDueDefence } from '../course/due-defence.ts'
 import { findNextDestination } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { Button, IconButton, Kbd } from '../design/index.ts'
 import { Borrowed } from './Borrowed.tsx'
+import type { LessonApp } from './stores/ports.ts'
 import styles from './Passed.module.css'
 
 /** Shown after the last check has passed: what the learner can do now, what the checks showed, and the next steps. */
@@ -68,22 +67,22 @@ function Card({ onClose }: { onClose(): void }) {
 }
 
 function Onward({ id }: { id: string }) {
-  const { cards } = useAppStores()
+  const { cards, followUp } = useAppStores<LessonApp>()
   const command = useCommand()
   const byLesson = useProgress((progress) => progress.byLesson)
   const pathName = usePathName()
   const lastStep = useUi((ui) => ui.lastStep)
   const { lesson, shared } = useLessonStores()
-  const defence = lastStep ? undefined : findDueDefence(lesson, byLesson[id])
-  const next = lastStep ?? defence ?? findNextDestination(cards, id, byLesson, pathName)
+  const { due, offer } = followUp(lesson, byLesson[id])
+  const next = lastStep ?? due ?? findNextDestination(cards, id, byLesson, pathName)
   const { part } = useLessonPosition(id)!
   return (
     <>
       <Borrowed className={styles.record} />
       {!lastStep && <RecordLink part={part} className={styles.record} />}
-      {!defence && shared === null && hasOwnPython(byLesson[id]) && (
+      {offer && next !== due && shared === null && (
         <p className={styles.record}>
-          How well do you know what you wrote? <Link href={`/defend/${id}`}>Defend your code</Link>
+          {offer.question} <Link href={offer.path}>{offer.title}</Link>
         </p>
       )}
       <div className={styles.onward}>

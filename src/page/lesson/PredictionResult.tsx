@@ -19,7 +19,7 @@ export function PredictionResult({ prediction, result }: { prediction: Predictio
   if (result.state === 'failed')
     return (
       <p>
-        <Mark meaning="failed" size={10} /> It could not be run. {escapeBidi(result.why)}
+        <Mark meaning="failed" size={10} /> The prediction could not be tested. {escapeBidi(result.why)}
       </p>
     )
   const { happened, choice, tried } = result
@@ -29,7 +29,7 @@ export function PredictionResult({ prediction, result }: { prediction: Predictio
       <p>
         <Mark meaning={happened === choice ? 'healthy' : 'degraded'} size={10} />{' '}
         <b>
-          {happened === choice ? 'As you expected.' : happened === null ? 'None of these.' : 'Not as you expected.'}
+          {happened === choice ? 'As you expected.' : happened === null ? 'None of these.' : 'Not what you expected.'}
         </b>{' '}
         {end !== null && (
           <>

@@ -50,7 +50,7 @@ const boxOf = (text: HTMLElement | null, number: number): Element | null =>
 
 async function tryIt(prediction: Prediction, choice: number, { tryOut, lesson }: LessonStores): Promise<Result> {
   if (tryOut === undefined)
-    throw new Error('This run is someone else’s. Open the lesson itself to try it on your own files.')
+    throw new Error('This run is someone else’s. Open the lesson itself to test this prediction on your own files.')
   const saved = <T extends { name: string }>(names: string[], all: T[]): T[] =>
     names.flatMap((name) => all.find((one) => one.name === name) ?? [])
   const tried = await tryOut({

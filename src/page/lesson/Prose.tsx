@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores } from '../shared/hooks.tsx'
 import { useLesson, useLessonStores } from '../lab/index.ts'
-import { replayEarlyClick } from './early-clicks.ts'
+import { replayEarlyClick } from './text/early-clicks.ts'
 import { findArmedFaultId, useArmedFaults } from '../workbench/active-faults.ts'
 import { rememberAnswers } from './answers.ts'
 import { copyCode } from '../shared/copy-code.ts'
@@ -9,17 +9,18 @@ import { LessonText } from './LessonText.tsx'
 import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
+import type { LessonApp } from './stores/ports.ts'
 import { followStep } from '../workbench/layout-mode.ts'
 import { reportNotLoaded } from '../design/index.ts'
 import { lazyOptional } from '../design/lazy.tsx'
 
-const StepTicks = lazyOptional(() => import('./StepTicks.tsx'), 'The steps’ buttons')
+const StepTicks = lazyOptional(() => import('./StepTicks.tsx'), 'The step buttons')
 const ShowCodeButtons = lazyOptional(() => import('./ShowCodeButtons.tsx'))
 const Predictions = lazyOptional(() => import('./Predictions.tsx'), 'The lesson’s predictions')
 
 /** The lesson's text, whose links act on the lab. */
 export function Prose() {
-  const app = useAppStores()
+  const app = useAppStores<LessonApp>()
   const lesson = useLesson()
   const stores = useLessonStores()
   const text = useRef<HTMLElement>(null)
@@ -39,11 +40,11 @@ export function Prose() {
     if (copy !== null) return void copyCode(copy)
     // Only the first answer to a question counts. The click has not opened it yet.
     const wrong = event.target.closest('.callout:not(:has(> .choice[open])) > .choice:not([data-right]) > summary')
+    const at = Date.now()
     const noteMiss = (): void =>
-      void import('./missed-questions.ts').then(
-        ({ recordMissedQuestion }) => recordMissedQuestion(app, lesson.id, wrong!),
-        () => (reportNotLoaded(), addEventListener('online', noteMiss, { once: true })),
-      )
+      void app
+        .noteWrongAnswer?.(app.progress, lesson.id, wrong!, at)
+        .catch(() => (reportNotLoaded(), addEventListener('online', noteMiss, { once: true })))
     if (wrong !== null) noteMiss()
     const link = event.target.closest('a')
     const { predict, choice } = link?.dataset ?? {}

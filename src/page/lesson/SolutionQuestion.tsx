@@ -11,17 +11,17 @@ const NUDGE = 'If you only need a nudge, try the hints in the text first, or the
 const WORDS: Record<SolutionUse, { title: string; text: string; yes: string }> = {
   whole: {
     title: 'See the solution?',
-    text: `It shows one way to pass every check, next to your own files, which are not changed. ${NUDGE}`,
+    text: `This shows one way to pass every check, next to your own files, which are not changed. ${NUDGE}`,
     yes: 'Show the solution',
   },
   step: {
     title: 'See the solution?',
-    text: `It shows what this step changes in the model solution. ${NUDGE}`,
+    text: `You will see what this step changes in the model solution. ${NUDGE}`,
     yes: 'Show the solution',
   },
   change: {
     title: 'See the change?',
-    text: 'It shows an edit with which the failed checks pass, so it counts as using the solution.',
+    text: 'This shows an edit that makes the failed checks pass, so it counts as using the solution.',
     yes: 'Show the solution',
   },
   version: {
@@ -58,7 +58,7 @@ export function SolutionQuestion() {
       {cost !== '' && (
         <>
           {' '}
-          <b>{cost}</b> You can start over later to change that.
+          <b>{cost}</b> To undo that, start the lesson over and pass it by yourself.
         </>
       )}
     </Dialog>

@@ -1,10 +1,12 @@
-import { ArrowDown, ArrowUp, CircleDot } from 'lucide-react'
+import { ArrowDown, ArrowUp, ChevronDown, CircleDot } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { LessonStep } from '../../contract/lesson-steps.ts'
 import { useChecks, useLessonStores } from '../lab/index.ts'
 import { listStepChecks } from '../../contract/check-names.ts'
 import { findCurrentStep } from '../course/stores/passed-steps.ts'
-import { Button } from '../design/index.ts'
+import { Button, IconButton, Menu, type ButtonProps } from '../design/index.ts'
+import { useCommand } from '../workbench/commands/use-command.ts'
+import { useIsShown } from '../workbench/introduced-controls.ts'
 import { checkStep } from './check-step.ts'
 import { findExercise, showExercise } from './show-exercise.ts'
 import { useDoneSteps } from './use-done-steps.ts'
@@ -17,7 +19,7 @@ const ICONS = { above: ArrowUp, 'in view': CircleDot, below: ArrowDown }
 /** The height of an exercise's buttons, px. */
 const BUTTONS = 24
 
-/** [U85] Names the current step and leads to it. While the step's own Check is out of view, there is one here. */
+/** [U85] Names the current step and leads to it. Until a newcomer has met Check, it can also check that step. */
 export default function StepBar({ isPassed }: { isPassed: boolean }) {
   const { lesson, ui } = useLessonStores()
   const { steps = [] } = lesson
@@ -39,6 +41,7 @@ function Current({ step, number, count }: { step: LessonStep; number: number; co
   const isRunning = useChecks(({ status }) => status === 'running')
   const place = usePlace(step.id)
   const names = listStepChecks(step)
+  const offersCheck = !useIsShown('check') && names.length > 0 && place !== 'in view'
   const Icon = ICONS[place]
   const title = step.title.replaceAll('`', '')
   return (
@@ -50,12 +53,33 @@ function Current({ step, number, count }: { step: LessonStep; number: number; co
         </button>{' '}
         <span className={styles.title}>{title}</span>
       </p>
-      {names.length > 0 && place !== 'in view' && (
+      {offersCheck && (
         <Button size="sm" isDisabled={isRunning} onPress={() => checkStep(stores, step.id, names)}>
           Check step {number}
         </Button>
       )}
     </nav>
+  )
+}
+
+/** [U70] The arrow on the Check button, if the current step has checks of its own. */
+export function CheckMenu(look: Pick<ButtonProps, 'variant' | 'isDisabled'>) {
+  const stores = useLessonStores()
+  const command = useCommand()
+  const { steps = [] } = stores.lesson
+  const step = findCurrentStep(steps, useDoneSteps())
+  const names = step ? listStepChecks(step) : []
+  if (!step || names.length === 0) return null
+  const entries = [
+    { id: 'step', title: `Check step ${steps.indexOf(step) + 1}`, onSelect: () => checkStep(stores, step.id, names) },
+    { id: 'all', title: 'Check the whole lesson', keys: 'Ctrl+Enter', onSelect: () => command('check') },
+  ]
+  return (
+    <Menu label="What to test" entries={entries}>
+      <IconButton label="Choose what to test" {...look}>
+        <ChevronDown />
+      </IconButton>
+    </Menu>
   )
 }
 

@@ -6,7 +6,7 @@ import { useDoneSteps } from './use-done-steps.ts'
 import { lazyOptional } from '../design/lazy.tsx'
 
 /** It reads the run from its beginning, so it misses nothing by loading late. */
-const StepFollower = lazyOptional(() => import('./StepFollower.tsx'), 'The steps’ buttons')
+const StepFollower = lazyOptional(() => import('./StepFollower.tsx'), 'The step buttons')
 
 /** Ticks the exercises that are done, and marks the current one. The text was made at build time, so this changes its elements directly. */
 export default function StepTicks({ text }: { text: RefObject<HTMLElement | null> }) {

@@ -48,8 +48,8 @@ function toReach({ ui, run }: LessonStores): void {
   )
     return
   backToNow()
-  if (source.kind === 'check') plainToast('That check’s lab has ended. The link acts on your own lab.')
-  else if (isLive(run.getState())) plainToast('This lab cannot go back in time. The link acts on it as it is now.')
+  if (source.kind === 'check') plainToast('That check has ended, so the link you clicked acts on your lab.')
+  else if (isLive(run.getState())) plainToast('This lab cannot rewind, so the link applies to its current state.')
 }
 
 /** Returns the log up to the moment in view. */

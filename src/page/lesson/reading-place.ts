@@ -1,7 +1,7 @@
 import { useCallback, useLayoutEffect, useRef, type FormEvent } from 'react'
 import { useAppStores } from '../shared/hooks.tsx'
-import { scrollToPosition, getReadingPosition } from './scroll-position.ts'
-import { showTabs } from './tabs.ts'
+import { scrollToPosition, getReadingPosition } from './text/scroll-position.ts'
+import { showTabs } from './text/tabs.ts'
 
 /**
  * Returns the ref of the element that scrolls a lesson's text. It starts at the reader's last position, with the tabs

@@ -1,5 +1,5 @@
 import { hasPassed } from '../lab/stores/checks.ts'
-import { passedEarlier } from './stores/passed-earlier.ts'
+import { passedEarlier } from '../lab/stores/passed-earlier.ts'
 import { useChecks, useLessonStores, useWorkspace } from '../lab/index.ts'
 import { useProgress } from '../shared/hooks.tsx'
 import { useLessonPosition } from '../course/use-lesson-position.ts'

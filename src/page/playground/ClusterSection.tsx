@@ -28,8 +28,8 @@ export function ClusterSection() {
       <p>
         {isByOption ? (
           <>
-            This project runs as a cluster, because you opened it with <code>--cluster</code>. To run it in another way,
-            open it without that option.
+            This project runs as a cluster, because you opened it with <code>--cluster</code>. To run it without a
+            cluster, open it without that option.
           </>
         ) : isChosen ? (
           <>

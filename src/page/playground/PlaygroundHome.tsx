@@ -1,6 +1,6 @@
 import type { PropsWithChildren } from 'react'
 import { Link } from 'wouter'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { Toasts } from '../design/index.ts'
 import { useTitle } from '../shared/use-title.ts'
 import { ImportSection } from './import/ImportSection.tsx'
@@ -16,7 +16,7 @@ export default function PlaygroundHome({ children }: PropsWithChildren) {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Playground</h1>
         <p className={styles.lede}>
           Build your own system, run it and break it. Everything runs in this browser, with nothing to install.

@@ -125,7 +125,7 @@ function DeleteQuestion({ name, onDelete, onClose }: { name: string; onDelete():
   )
   return (
     <Dialog title={`Delete ${name}?`} role="alertdialog" isOpen onClose={onClose} actions={actions}>
-      All of its files are deleted. You can undo this only until you leave or reload this page.
+      All of its files will be deleted. You can undo this only until you leave or reload this page.
     </Dialog>
   )
 }

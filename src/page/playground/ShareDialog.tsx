@@ -2,6 +2,7 @@ import { Code, Link2 } from 'lucide-react'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { canShare, useLessonStores } from '../lab/index.ts'
+import { tryCopy } from '../shared/clipboard.ts'
 import type { OpenProject } from './stores/types.ts'
 import { extractCommands } from '../lab/stores/run/past-run.ts'
 import type { Secret } from '../shared/secrets/stores/redaction.ts'
@@ -55,13 +56,13 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
     <Dialog title="Share this project" size="md" isOpen onClose={onClose}>
       <div className={styles.body}>
         <p>
-          Anyone with the link can run the project and fork it. The link itself holds all the files, so nothing is
-          uploaded, and it does not change when you edit them later.
+          Anyone with the link can run the project and fork it. The link itself contains all the files, so nothing is
+          uploaded, and your later edits are not shared.
         </p>
         {hasRun && (
           <label className={styles.choice}>
             <input type="checkbox" checked={withRun} onChange={(event) => chooseRun(event.target.checked)} />
-            Replay my requests, faults, commands and edits, up to the moment in view
+            Replay my requests, faults, commands and edits, up to the moment shown
           </label>
         )}
         <SecretsChoice secrets={secrets} isIncluded={withSecrets} onChange={setWithSecrets} />
@@ -70,7 +71,7 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
             <p>
               {made.problem}{' '}
               {withRun
-                ? 'Try it without the replay.'
+                ? 'Try sharing without the replay.'
                 : 'Send the project as a zip instead: the playground can import it. Or put it on GitHub, and link to it from there.'}
             </p>
             {!withRun && <Button onPress={() => command('download')}>Download the project</Button>}
@@ -89,7 +90,7 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
         {isLocal(location.hostname) && (
           <p className={styles.note}>
             This page is served from your own computer, so other people can open the link only if they run Faultline
-            too. They replace the part before the # with the address of their own page.
+            too. They must replace the part before the # with the address of their own page.
           </p>
         )}
       </div>
@@ -112,14 +113,10 @@ function Copyable({ label, action, icon, text, isMain = false }: CopyableProps) 
   const field = useRef<HTMLInputElement>(null)
   const [outcome, setOutcome] = useState({ of: '', words: '' })
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text)
-      setOutcome({ of: text, words: `Copied, ${text.length.toLocaleString('en')} characters.` })
-    } catch {
-      // Pages served over plain HTTP cannot use the clipboard.
-      field.current?.select()
-      setOutcome({ of: text, words: 'It could not be copied. It is selected, so you can copy it yourself.' })
-    }
+    if (await tryCopy(text))
+      return setOutcome({ of: text, words: `Copied, ${text.length.toLocaleString('en')} characters.` })
+    field.current?.select()
+    setOutcome({ of: text, words: 'Copying failed. The text is selected, so you can copy it yourself.' })
   }
   return (
     <div className={styles.copyable}>

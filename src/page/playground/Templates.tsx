@@ -23,7 +23,7 @@ const CARDS: Record<TemplateId, Card> = {
   rest: { title: 'REST API', summary: 'One FastAPI service. Add the rest as you go.', parts: [API] },
   pair: {
     title: 'Two services',
-    summary: 'One calls the other over HTTP, with a timeout.',
+    summary: 'One service calls the other over HTTP, with a timeout.',
     parts: [API, ['service', 'inventory']],
   },
   postgres: {
@@ -43,7 +43,7 @@ const CARDS: Record<TemplateId, Card> = {
   },
   'dual-write': {
     title: 'Database and events',
-    summary: 'Store, then publish. Can you lose an event?',
+    summary: 'Write a row, then publish an event. Can you lose an event?',
     parts: [API, ['postgres', 'db'], ['kafka', 'Kafka', true], WORKER],
   },
   observed: {
@@ -58,7 +58,7 @@ const CARDS: Record<TemplateId, Card> = {
   },
   cluster: {
     title: 'Kubernetes cluster',
-    summary: 'Three pods under load. Roll out without an error.',
+    summary: 'Three pods under load. Deploy without a failed request.',
     parts: [
       ['service', 'customers'],
       ['service', 'api \u00d7 3'],

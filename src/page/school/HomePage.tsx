@@ -53,7 +53,7 @@ function Classes({ account }: { account: Account }) {
   }
   return (
     <Section title="Your classes">
-      {all.length === 0 && <p>{isOwner ? 'The school has no class yet.' : 'You are not in a class.'}</p>}
+      {all.length === 0 && <p>{isOwner ? 'The school has no classes yet.' : 'You are not in a class.'}</p>}
       {all.length > 0 && classes.length === 0 && <p>All your classes are archived.</p>}
       <ClassLinks classes={classes} />
       {mayCreateClasses(account) && (
@@ -63,7 +63,7 @@ function Classes({ account }: { account: Account }) {
             <Tick
               name="holdsCertificate"
               label="Hold back the course’s certificate"
-              hint="Learners can ask for it once an instructor releases it."
+              hint="Learners can request the certificate once an instructor releases it."
               defaultChecked
             />
           </Fields>

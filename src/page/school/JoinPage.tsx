@@ -22,13 +22,13 @@ const titleOf = ({ role, className }: Invitation): string =>
 const TERMS: Partial<Record<Invitation['role'], string>> = {
   learner: 'Your instructor will see what you hand in, and your results and files when you press Check.',
   assistant:
-    'As an assistant, you will see the class’s work and grades. You can write comments, and mark work by its rubric, which counts towards its grade. You cannot change deadlines or set points by hand.',
+    'As an assistant, you will see the class’s work and grades. You can write comments, and mark work by its rubric, which counts towards its grade. You cannot change deadlines or override grades.',
 }
 
 const ROSTERS = {
-  only: 'This class admits only those on its roster. To join it, open the personal link that your instructor has sent you, or ask them for it.',
+  only: 'Only people on this class’s roster can join. To join, open the personal link that your instructor has sent you, or ask them for it.',
   'also-others':
-    'If your instructor has sent you a personal link, open that instead. It gives you your place on the class’s roster.',
+    'If your instructor has sent you a personal link, open that instead. It links your account to the class’s roster.',
 }
 
 /** [SC1] Where an invitation's link leads. */
@@ -70,7 +70,7 @@ export function JoinPage({ code }: { code: string }) {
       {invitation.roster !== null && (
         <p>
           {ROSTERS[invitation.roster]}
-          {provider !== undefined && ` If you sign in with ${provider}, you need no personal link.`}
+          {provider !== undefined && ` If you sign in with ${provider}, you do not need a personal link.`}
         </p>
       )}
       {account === null ? (
@@ -157,11 +157,11 @@ function NewAccount({ code, invitation, onCreated }: Joining) {
                   label="With a passkey"
                   hint={
                     isShared
-                      ? 'Save it on your phone or a security key, not on this computer.'
-                      : 'You unlock it with your fingerprint, your face or your device’s PIN.'
+                      ? 'Save the passkey on your phone or a security key, not on this computer.'
+                      : 'You sign in with your fingerprint, your face or your device’s PIN.'
                   }
                 />
-                <Tick {...choice('password')} label="With a password" hint="It works on any computer." />
+                <Tick {...choice('password')} label="With a password" hint="A password works on any computer." />
               </fieldset>
               {way === 'password' && <NewPassword />}
             </Fields>

@@ -27,8 +27,8 @@ export function gradeText(standing: LessonStanding | OwnStanding): string {
 
 const releaseText = ({ release, due }: LessonStanding): string =>
   release === 'deadline' && due !== null
-    ? 'Results come after the deadline.'
-    : 'Results come when your instructor releases them.'
+    ? 'Results are released after the deadline.'
+    : 'Results appear when your instructor releases them.'
 
 /** The part of the maximum that the checks give. */
 export const checksMaxOf = ({ pointsMax, marks }: LessonStanding): number =>
@@ -51,7 +51,7 @@ export function explainGrade(standing: LessonStanding): string {
     handedIn !== null &&
       !isDefence &&
       standing.extraMinutes > 0 &&
-      'The time shown is brought forward by any extra time.',
+      'Any extra time has been subtracted from the time shown.',
     isByWork &&
       handedIn !== null &&
       marks !== null &&
@@ -61,11 +61,13 @@ export function explainGrade(standing: LessonStanding): string {
     isByWork && deductionText(standing),
     isByWork &&
       rounded((points ?? 0) - bonus) > rounded((standing.earned ?? 0) + (marks?.points ?? 0)) &&
-      'A sitting that did not pass earned more, and the grade has its points.',
+      'A sitting that did not pass earned more points, so the grade uses those points.',
     !isExcused && bonus > 0 && `The grade includes a bonus of ${countText(bonus, 'point')}.`,
-    isByWork && isOutdated && 'The checks have changed since it was graded.',
+    isByWork &&
+      isOutdated &&
+      'The checks have changed since this work was graded. The grade stands unless it is regraded.',
     waiting > 0 && `${countText(waiting, 'submission')} ${waiting === 1 ? 'is' : 'are'} waiting for a grade.`,
-    isRetired && 'This lesson has left the course.',
+    isRetired && 'This lesson has been removed from the course.',
   )
 }
 
@@ -79,7 +81,7 @@ function deductionText({ isLate, marks, bonus, ...own }: LessonStanding): string
   if (!isLate || !earned || own.points === null) return false
   const points = rounded(own.points - bonus)
   return points < earned
-    ? `The penalty of ${countText(rounded(earned - points), 'point')} leaves ${rounded(points)}.`
+    ? `The late penalty of ${countText(rounded(earned - points), 'point')} leaves ${rounded(points)}.`
     : 'There is no penalty.'
 }
 
@@ -87,10 +89,10 @@ export const totalText = ({ total, outOf }: Total): string =>
   total + outOf === 0 ? 'no total yet' : pointsText(total, outOf)
 
 const PLACES: Partial<Record<PlaceInTotal, string>> = {
-  bonus: 'Its points are a bonus.',
-  dropped: 'It is among your lowest grades, so your total leaves it out.',
-  practice: 'It does not count towards your total.',
-  doubt: 'Your total leaves it out, and is not final until it has a grade.',
+  bonus: 'This lesson earns bonus points.',
+  dropped: 'This is one of your lowest grades, so it is dropped from your total.',
+  practice: 'This lesson does not count towards your total.',
+  doubt: 'Your total excludes this lesson, and is not final until the lesson has a grade.',
 }
 
 /** [SC110] What a lesson does in the total, unless that is obvious. */
@@ -99,9 +101,9 @@ export function placeText({ points, weight, due }: LessonStanding, place: PlaceI
     (place && PLACES[place]) ?? false,
     place === 'not-due' &&
       points !== null &&
-      `It joins your total ${due === null ? 'when it opens' : 'at the deadline'}.`,
-    place === 'counted' && points === null && due !== null && 'It counts as 0 in your total.',
-    weight !== 1 && place !== 'practice' && `Its points are multiplied by ${weight} in your total.`,
+      `This lesson is added to your total ${due === null ? 'when it opens' : 'at the deadline'}.`,
+    place === 'counted' && points === null && due !== null && 'This lesson counts as 0 in your total.',
+    weight !== 1 && place !== 'practice' && `This lesson’s points are multiplied by ${weight} in your total.`,
   )
 }
 
@@ -145,7 +147,7 @@ export const dateText = ({ isOpen, opens, due, lateNow }: OwnStanding): string =
 
 /** [SC15] The dates, what late work costs, and the attempts that are left. `withPrice`: unless a warning names it. */
 export function rulesText(standing: OwnStanding, { withPrice = true } = {}): string {
-  if (standing.isReopened) return 'Your instructor has reopened it, so you can continue.'
+  if (standing.isReopened) return 'Your instructor has reopened your sitting, so you can continue.'
   const date = dateText(standing)
   const isAtStake = standing.isOpen && canImprove(standing)
   return sentences(
@@ -165,7 +167,7 @@ export function warningText(standing: OwnStanding): string {
   if (left === 0) return 'You have no attempts left, so further submissions do not count.'
   return sentences(
     latePriceText(standing),
-    standing.lateNow !== null && standing.points !== null && 'It cannot lower your grade.',
+    standing.lateNow !== null && standing.points !== null && 'Handing in again cannot lower your grade.',
     left === 1 && 'This is your last attempt.',
   )
 }

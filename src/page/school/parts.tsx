@@ -1,5 +1,5 @@
 import { useEffect, useRef, type ComponentProps, type ReactNode } from 'react'
-import { CourseHeader } from '../course/CourseHeader.tsx'
+import { CourseHeader } from '../course/header/CourseHeader.tsx'
 import { Button, classes } from '../design/index.ts'
 import { useTitle } from '../shared/use-title.ts'
 import styles from './parts.module.css'
@@ -11,7 +11,7 @@ export function SchoolPage({ title, isWide, children }: { title: string; isWide?
   return (
     <>
       <CourseHeader />
-      <main className={classes(styles.main, isWide && styles.wide)}>
+      <main className={classes('page-column', styles.main, isWide && styles.wide)}>
         <h1>{title}</h1>
         {children}
       </main>

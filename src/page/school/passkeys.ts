@@ -7,7 +7,7 @@ type Authentication = Parameters<typeof startAuthentication>[0]['optionsJSON']
 
 /** Runs the browser's own dialog, and explains its errors. */
 async function prompt<T>(ceremony: () => Promise<T>): Promise<T> {
-  if (!browserSupportsWebAuthn()) throw new Error('This browser has no passkeys. Use a password instead.')
+  if (!browserSupportsWebAuthn()) throw new Error('This browser does not support passkeys. Use a password instead.')
   return ceremony().catch((error: Error) => {
     if (error.name === 'NotAllowedError')
       throw new Error('No passkey was used: the dialog was closed or timed out. Try again, or use a password.')

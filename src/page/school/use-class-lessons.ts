@@ -29,7 +29,7 @@ export function useClassLessons(isList: boolean, open: string | undefined): void
       const what =
         lesson === undefined ? 'Your class’s lessons have changed.' : 'This lesson has changed in your class.'
       closeToast()
-      closeToast = closableToast(`${what} Your work stays.`, undefined, { title: 'Reload', run: restart })
+      closeToast = closableToast(`${what} Your work is kept.`, undefined, { title: 'Reload', run: restart })
     }
     const onReturn = () => void follow(!isList)
     void follow(false)

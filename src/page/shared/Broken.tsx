@@ -27,7 +27,7 @@ export function Broken({ error, retry }: Failed) {
       }
     >
       {isMissing
-        ? 'Check your connection to the server that this page came from.'
+        ? 'Check your connection to this site.'
         : `Your work is saved. If this happens again, please report it with this message: ${error.message}`}
     </Message>
   )

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { Brand } from './brand/Brand.tsx'
+import { Button } from '../design/Button.tsx'
+import { Brand } from './Brand.tsx'
 import { useFocusOnArrival } from './use-focus-on-arrival.ts'
 import { useTitle } from './use-title.ts'
 import styles from './Message.module.css'
@@ -10,6 +11,7 @@ export function Message({
   title,
   icon,
   children,
+  onRetry,
   action,
   other = (
     <Link href="/" className={styles.back}>
@@ -20,6 +22,7 @@ export function Message({
   title: string
   icon: ReactNode
   children: ReactNode
+  onRetry?: () => void
   action?: ReactNode
   other?: ReactNode
 }) {
@@ -37,6 +40,11 @@ export function Message({
         <h1 className={styles.title}>{title}</h1>
         <div className={styles.text}>{children}</div>
         <div className={styles.actions}>
+          {onRetry && (
+            <Button variant="primary" onPress={onRetry}>
+              Try again
+            </Button>
+          )}
           {action}
           {other}
         </div>

@@ -45,3 +45,8 @@ export interface PageActions {
 
 /** Shows a short message about what was done, with a button for the next action. */
 export type ShowToast = (words: string, action?: { title: string; run(): void }) => void
+
+/** The stores of a lab that has commands of its own, and lacks some of the usual ones. */
+export interface WithOwnCommands {
+  adaptCommands?(usual: Command[], page: PageActions): Command[]
+}

@@ -19,9 +19,6 @@ const HostQuestion = renewableLazy(async () => ({ default: (await around()).Host
 const LinkLoader = renewableLazy(async () => ({ default: (await around()).LinkLoader }))
 const OtherPages = renewableLazy(() => import('./OtherPages.tsx'))
 const ProjectLoader = renewableLazy(() => import('../playground/ProjectLoader.tsx'))
-const SittingLoader = renewableLazy(async () => ({
-  default: (await import('../sittings/SittingLoader.tsx')).SittingLoader,
-}))
 
 const loadLabPage = () => import('./lab-page/LessonPage.tsx')
 
@@ -112,18 +109,6 @@ function Routes() {
       </Route>
       <Route path="/lesson/*">
         <NotFound what="This lesson" />
-      </Route>
-      <Route path="/sitting/:part/:name/:how?">
-        {({ part, name, how }) => (
-          <Suspense>
-            <SittingLoader key={`${part}/${name}`} id={`${part}/${name}`} isNew={how === 'new'} />
-          </Suspense>
-        )}
-      </Route>
-      <Route path="/today">
-        <Suspense>
-          <SittingLoader key="today" />
-        </Suspense>
       </Route>
       <Route>
         <Suspense>

@@ -21,6 +21,12 @@ const PartReview = renewableLazy(async () => ({ default: (await around()).PartRe
 const ProgressPage = renewableLazy(async () => ({ default: (await around()).ProgressPage }))
 const RecordPage = renewableLazy(async () => ({ default: (await around()).RecordPage }))
 const DefencePage = renewableLazy(() => import('../practice/defence/DefencePage.tsx'))
+const IncidentPage = renewableLazy(() => import('../incidents/IncidentPage.tsx'))
+const PostMortemPage = renewableLazy(() => import('../incidents/PostMortemPage.tsx'))
+const TodayPage = renewableLazy(() => import('../incidents/TodayPage.tsx'))
+const SittingLoader = renewableLazy(async () => ({
+  default: (await import('../sittings/SittingLoader.tsx')).SittingLoader,
+}))
 const ManualPage = renewableLazy(() => import('../course/manual/ManualPage.tsx'))
 const OfflinePage = renewableLazy(() => import('../device/offline/OfflinePage.tsx'))
 const PuzzlePages = renewableLazy(() => import('../practice/puzzles/PuzzlePages.tsx'))
@@ -33,7 +39,7 @@ const PlaygroundHome = renewableLazy(() => import('../playground/PlaygroundHome.
 const BackupLine = lazyPart(() => import('../device/backup/BackupLine.tsx'))
 const GitHubLink = renewableLazy(() => import('../playground/import/GitHubLink.tsx'))
 
-/** The addresses that lead to neither the first page nor a lab. Their list alone would slow both down. */
+/** The addresses that lead to neither the first page, a lesson nor a project. Their list alone would slow those down. */
 export default function OtherPages() {
   const { authoring } = useAppStores<ComposedStores>()
   const [Authoring] = useState(() => renewableLazy(authoring!))
@@ -61,6 +67,19 @@ export default function OtherPages() {
           <ReviewPage />
         </Route>
         <Route path="/defend/*">{(params) => <DefencePage id={params['*']} />}</Route>
+        <Route path="/sitting/:part/:name/:how?">
+          {({ part, name, how }) => (
+            <SittingLoader key={`${part}/${name}`} id={`${part}/${name}`} isNew={how === 'new'} />
+          )}
+        </Route>
+        <Route path="/today">
+          <TodayPage />
+        </Route>
+        <Route path="/today/drill">
+          <SittingLoader key="today" />
+        </Route>
+        <Route path="/incident/*">{(params) => <IncidentPage key={params['*']} id={params['*']} />}</Route>
+        <Route path="/post-mortem/:id">{({ id }) => <PostMortemPage key={id} id={id} />}</Route>
         <Route path="/puzzles/:id?/:moves?">{(params) => <PuzzlePages {...params} />}</Route>
         <Route path="/progress">
           <ProgressPage />

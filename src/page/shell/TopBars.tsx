@@ -44,7 +44,7 @@ export function TopBars() {
       )}
       {platform !== null && (
         <Suspense>
-          <PlatformBar platform={platform} />
+          <PlatformBar />
         </Suspense>
       )}
       {(platform ?? schoolWork) && !isEmbedded && top !== window && (

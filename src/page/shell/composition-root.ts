@@ -199,13 +199,14 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     runWorld: async (script) => (await import('../lab/adapters/edition-world.ts')).runWorld(script),
     earlierEditions,
     projectOf: async (lesson, files) =>
-      (await import('../playground/download/adapters/export-project.ts')).buildExportedProject(
+      (await import('../incidents/adapters/download.ts')).exportWithPostMortems(
         lesson,
         files,
         Object.hasOwn(worlds, ofClass?.worldOf(lesson.id) ?? lesson.id),
+        ports.activity,
       ),
     experiments: async () => (await import('../panels/experiment/adapters/tools.ts')).experimentTools,
-    locate: async (request) => (await import('../lab/adapters/locator.ts')).locateInPage(request),
+    locate: async (request) => (await import('../lesson/locator/adapters/locator.ts')).locateInPage(request),
     links: () => import('../workbench/share/adapters/run-links.ts'),
     drafts: database.drafts,
     progress: { ...database.progress, journal: createPassJournal(owner, journalled) },
@@ -251,7 +252,10 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
   askBeforeClosing(stores.progress, local.isWaiting, journalled.isWaiting)
   stores.dailyReview = async () =>
     (await import('../practice/daily/adapters/daily-review.ts')).openDailyReview(stores, ports)
+  stores.noteWrongAnswer = async (...given) =>
+    void (await import('../practice/daily/missed-questions.ts')).recordMissedQuestion(...given)
   stores.defences = async () => (await import('../practice/defence/adapters/open.ts')).openDefences(stores, ports)
+  stores.incidents = async () => (await import('../incidents/adapters/open.ts')).openIncidents(stores, ports)
   if (puzzles) {
     stores.puzzles = {
       ...puzzles,

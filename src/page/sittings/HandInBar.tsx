@@ -49,7 +49,7 @@ function HandIn() {
         }
       >
         {warnings !== '' && <p className={styles.warning}>{warnings}</p>}
-        <p>The platform then runs for 90 seconds without you. You cannot change anything afterwards.</p>
+        <p>After you hand in, the platform runs for 90 more seconds, and you can no longer change anything.</p>
       </Dialog>
     </>
   )

@@ -23,7 +23,7 @@ export function LastSitting({ latest, isOutdated, finished, onChange }: Props) {
       <Box title={`Your last sitting is handed in${finished.isSaved ? ' and saved' : ', but not saved'}`}>
         <p>
           {isOutdated && 'The course has been updated, so its result cannot be shown here. It can still be graded. '}
-          A new sitting replaces it in this browser{finished.isSaved ? '.' : ', so save it if you want to keep it.'}
+          A new sitting will replace it in this browser{finished.isSaved ? '.' : ', so save it if you want to keep it.'}
           {hasInstructor && ' Submit the file to your instructor.'}
         </p>
         <SaveButton save={finished.save} onSaved={onChange} />
@@ -103,8 +103,8 @@ export function ReplaceDialog({ finished, onSaved, onClose, onBegin }: Replacing
       }
     >
       <p>
-        You have not {finished ? 'saved it' : 'handed it in'}. This browser keeps only one sitting of each lesson, so it
-        cannot be graded once you begin another.
+        You have not {finished ? 'saved it' : 'handed it in'}. This browser keeps only one sitting of each lesson, so
+        that sitting cannot be graded once you begin another.
       </p>
     </Dialog>
   )

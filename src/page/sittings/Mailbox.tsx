@@ -38,12 +38,12 @@ function NoMail() {
   if (isComing)
     return (
       <EmptyState icon={<Inbox />} title="Fetching your email…">
-        It appears as soon as the lab has caught up.
+        Your email appears as soon as the lab has caught up.
       </EmptyState>
     )
   return (
     <EmptyState icon={<Inbox />} title="No emails yet">
-      The first one arrives within a minute. Until then, see how the platform is doing.
+      The first email arrives within a minute. Until then, see how the platform is doing.
     </EmptyState>
   )
 }

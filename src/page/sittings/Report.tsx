@@ -16,8 +16,8 @@ export function ReportForm() {
   return (
     <div className={styles.form}>
       <p>
-        Write a sentence of at least {SENTENCE} words for each line, for people who were not there. The report is handed
-        in with the sitting.
+        Answer each question in at least {SENTENCE} words, for readers who did not see the incident. The report is
+        handed in with the sitting.
       </p>
       <SelectField
         label={QUESTIONS.service}
@@ -35,7 +35,7 @@ export function ReportForm() {
             onChange={(text) => write(line, text)}
           />
           <p role="status" className={styles.short}>
-            {short.includes(line) && `This line counts once it has ${SENTENCE} words.`}
+            {short.includes(line) && `This answer needs at least ${SENTENCE} words to count.`}
           </p>
         </div>
       ))}

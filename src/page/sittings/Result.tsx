@@ -36,7 +36,7 @@ export function Result({ result }: { result: SittingResult }) {
       <PointOfNoReturn />
       {model && (
         <section>
-          <h3>{rules.report ? 'Your report and a model report' : 'What happened'}</h3>
+          <h3>{rules.report ? 'Your report and a model report' : 'A model report'}</h3>
           <ModelReport model={model} own={rules.report ? report : null} />
         </section>
       )}
@@ -64,9 +64,9 @@ function MomentLink({ moment: { seq, t, words } }: { moment: Moment }) {
 }
 
 const WITHOUT_MOMENT = {
-  searching: 'The incident is being replayed, with a repair at other moments…',
-  none: 'No moment was found at which a repair would have spared every customer.',
-  failed: 'The lab ended during the search. Reload the page to search again. Your result stays as it is.',
+  searching: 'Replaying the incident to find the last moment at which a fix would have been in time…',
+  none: 'No moment was found at which a fix would have prevented every failure for customers.',
+  failed: 'The lab stopped during the search. Reload the page to search again. Your result does not change.',
 }
 
 function PointOfNoReturn() {
@@ -79,7 +79,7 @@ function PointOfNoReturn() {
         <p className={styles.faint}>{WITHOUT_MOMENT[found]}</p>
       ) : (
         <>
-          <p>Until this moment, a repair would have spared every customer.</p>
+          <p>If you had fixed the problem by this moment, no customer would have been let down.</p>
           <MomentLink moment={found} />
         </>
       )}

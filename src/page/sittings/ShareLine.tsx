@@ -27,7 +27,7 @@ export function ShareLine() {
     <section className={styles.share}>
       <p>{line}</p>
       <div>
-        <Button variant="primary" size="sm" onPress={() => void copy(async () => '/today')}>
+        <Button variant="primary" size="sm" onPress={() => void copy(async () => '/today/drill')}>
           Copy
         </Button>
         <Button size="sm" onPress={() => void copy(share)}>
@@ -35,7 +35,7 @@ export function ShareLine() {
         </Button>
       </div>
       <p className={styles.faint}>
-        The line gives nothing away. The replay shows what you did, so it is for people who have had their turn.
+        The summary has no spoilers. The replay shows what you did, so share it only with people who have had a try.
       </p>
       {byHand !== '' && (
         <textarea readOnly aria-label="Text to copy" value={byHand} onFocus={(event) => event.target.select()} />

@@ -44,7 +44,7 @@ export function SittingClock() {
       >
         <p className={styles.paused}>
           The platform is paused.{' '}
-          {pauseLeft === null ? 'Take your time.' : `In ${minutesText(pauseLeft * SECOND)}, it resumes without you.`}
+          {pauseLeft === null ? 'Take your time.' : `It resumes automatically in ${minutesText(pauseLeft * SECOND)}.`}
         </p>
       </Dialog>
     </div>
@@ -57,13 +57,13 @@ function wordsOf({ phase, now, goal, replaying }: SittingState): string {
     case 'catching-up':
       return now === 0 ? 'starting the lab…' : `${replaying === '' ? 'skipping ahead' : 'replaying'}: ${share}`
     case 'hands-off':
-      return `the platform runs without you: ${share}`
+      return `running unattended: ${share}`
     case 'over':
       return 'working out your result…'
     case 'elsewhere':
       return 'running in another tab'
     case 'stuck':
-      return 'start the lab again to go on'
+      return 'start the lab again to continue'
     case 'running':
     case 'paused':
       return 'time left'

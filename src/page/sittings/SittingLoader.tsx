@@ -4,10 +4,10 @@ import { useLocation } from 'wouter'
 import type { Lesson } from '../../contract/lesson.ts'
 import { useAppStores } from '../shared/hooks.tsx'
 import type { LatestSitting, SittingApp } from './stores/open.ts'
-import { Button } from '../design/index.ts'
 import { LessonSkeleton } from '../workbench/LessonSkeleton.tsx'
 import { Message } from '../shared/Message.tsx'
 import { Opened } from '../workbench/Opened.tsx'
+import { withClockCommands } from './clock-commands.ts'
 import { Conditions } from './scoring/Conditions.tsx'
 import { LastSitting, ReplaceDialog, StoredSitting } from './LastSitting.tsx'
 import { useSchoolSlots } from '../shared/school-slots.ts'
@@ -55,7 +55,7 @@ function SittingPage({
   const [{ status, finished }, setLast] = useState(look)
   /** The seed of a sitting that waits for the candidate's consent to replace the last one. */
   const [waiting, setWaiting] = useState<number | null>(null)
-  const open = useCallback(() => latest.open(), [latest])
+  const open = useCallback(() => latest.open().then(withClockCommands), [latest])
   const refresh = () => setLast(look())
   const begin = (seed: number) => {
     // A sitting that goes on is never replaced. Another tab may have begun one since this page was opened.
@@ -96,7 +96,7 @@ function SittingPage({
 
 function Gone({ id }: { id: string | undefined }) {
   return (
-    <Message title={`${id === undefined ? TODAY : 'This sitting'} is not here`} icon={<Compass />}>
+    <Message title={`${id === undefined ? TODAY : 'This sitting'} was not found`} icon={<Compass />}>
       <p>The address may be mistyped, or it may belong to another version of the course.</p>
       {id !== undefined && <StoredSitting id={id} />}
     </Message>
@@ -105,16 +105,8 @@ function Gone({ id }: { id: string | undefined }) {
 
 function NotLoaded({ id, error, again }: { id: string | undefined; error: Error; again(): void }) {
   return (
-    <Message
-      title="The sitting could not be loaded"
-      icon={<CloudOff />}
-      action={
-        <Button variant="primary" onPress={again}>
-          Try again
-        </Button>
-      }
-    >
-      <p>Check the connection to the server that this page came from.</p>
+    <Message title="The sitting could not be loaded" icon={<CloudOff />} onRetry={again}>
+      <p>Check your connection to this site.</p>
       <p>{error.message}</p>
       {id !== undefined && <StoredSitting id={id} />}
     </Message>

@@ -7,8 +7,8 @@ import type { SittingState } from './stores/state.ts'
 export function warningsOf({ plan, now, undeployed, record }: SittingState): string {
   const toCome = plan.tasks.filter(({ mailed }) => mailed > now).length
   return [
-    toCome > 0 && `You would miss ${countText(toCome, 'task')}.`,
-    undeployed.length > 0 && `You have not deployed ${undeployed.join(', ')}.`,
+    toCome > 0 && `You would get no points for ${countText(toCome, 'task')} that you have not been sent yet.`,
+    undeployed.length > 0 && `You have not deployed ${undeployed.join(', ')}, so those edits would not count.`,
     plan.rules.report && warnOfReport(record.report),
   ]
     .filter(Boolean)
@@ -20,5 +20,5 @@ function warnOfReport(report: Report): string {
   const { length } = listShortLines(report)
   return length === 0
     ? ''
-    : `Your report has ${countText(length, 'line')} of fewer than ${SENTENCE} words, so it would not earn full marks.`
+    : `Your report has ${countText(length, 'answer')} of fewer than ${SENTENCE} words, so it would not earn full marks.`
 }

@@ -9,14 +9,14 @@ export function sittingText(standing: Standing): string {
       return `The clock is running, with ${minutesText(standing.left)} left.`
     case 'paused': {
       const { left, pauseLeft } = standing
-      const limit = pauseLeft === null ? '' : `, or by itself in ${minutesText(pauseLeft * MS)}`
-      return `Paused, with ${minutesText(left)} left. The clock runs again when you continue${limit}.`
+      const limit = pauseLeft === null ? '' : `, or automatically in ${minutesText(pauseLeft * MS)}`
+      return `Paused, with ${minutesText(left)} left. The clock resumes when you continue${limit}.`
     }
     case 'ended':
-      return 'It has ended. Open it to get your result.'
+      return 'This sitting has ended. Open it to get your result.'
     case 'outdated':
-      return 'The course has been updated since you began, so it cannot be resumed.'
+      return 'The course has been updated since you began, so this sitting cannot be resumed.'
     case 'unknown':
-      return 'It could not be loaded, and its clock may be running.'
+      return 'This sitting could not be loaded, and its clock may be running.'
   }
 }

@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react'
 import { hasFailed } from '../shared/stores/progress/check-summary.ts'
-import { useChecks, useLessonStores, useUi, useWorkspace } from '../lab/index.ts'
+import { isDeployed, useChecks, useLessonStores, useUi, useWorkspace } from '../lab/index.ts'
 import type { EditorHandle } from '../editor/editor.ts'
 import { CodeEditor } from '../editor/CodeEditor.tsx'
 import { SidebarButtons, WithSidebar } from './files/Sidebar.tsx'
@@ -66,7 +66,7 @@ function Code({ withNotices = true, withFailure = true }) {
           <FileTabs />
           <div className={bar.run} style={{ anchorName: anchorOf('solution') }}>
             <SolutionButton />
-            {isPhone && kind !== 'sitting' && <RuntimeButton />}
+            {isPhone && !isDeployed(kind) && <RuntimeButton />}
             <EnlargeButton part="code" />
           </div>
         </div>

@@ -3,12 +3,12 @@ import { useWindowSize } from '../shared/use-window-size.ts'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { anchorOf, useIsShown } from './introduced-controls.ts'
 import type { Boundary } from './layout.ts'
-import { fitsInStrip, mapSize } from './map-size.ts'
+import { mapSize } from './map-size.ts'
 import { PANE_ATTRIBUTE } from './panes.ts'
 import { useParts } from './parts.ts'
 import { side, useBoundary } from './sides.tsx'
 import { Split } from './Split.tsx'
-import { useFailureNeedsRoom } from './use-failure-room.ts'
+import { useDisplacedMap, useFailureNeedsRoom } from './use-map-room.ts'
 import styles from './WideLayout.module.css'
 
 /** The height of the header and the time bar together, px. */
@@ -24,7 +24,7 @@ interface LabProps {
   isStrip: boolean
 }
 
-/** The map and the panels. */
+/** The panels and the map. [U27] The panels come first, so that their tabs stay in place when the map comes or goes. */
 export function Lab({ map, width, withNotices, isStrip }: LabProps) {
   const { Notices, PanelDeck, ServiceMap } = useParts()
   const { ui } = useLessonStores()
@@ -34,9 +34,12 @@ export function Lab({ map, width, withNotices, isStrip }: LabProps) {
   const size = useRun((run) => mapSize(getLayoutLab(run))[isBeside ? 'width' : 'height'])
   // In a tall window, the map grows along with the panels.
   const room = isBeside ? width : Math.min(height, map === 'map-tablet' ? 560 : 640)
-  const isCrowded = useRun((run) => isStrip && !fitsInStrip(getLayoutLab(run)))
+  const keepMap = useDisplacedMap()
+  const { enlarge, raiseLab } = ui.getState()
+  const isNarrow = isBeside && width < ROOM_FOR_BOTH && enlarged === null
+  const showMap = isNarrow ? () => enlarge('map') : (keepMap ?? (isStrip ? () => raiseLab(true) : undefined))
   const showsFailure = useFailureNeedsRoom()
-  const isMapFolded = enlarged === 'panel' || showsFailure || (isBeside && width < ROOM_FOR_BOTH) || isCrowded
+  const isMapFolded = enlarged === 'panel' || showsFailure || showMap !== undefined
   const { chosen, move } = useBoundary(map)
   const drawing = (
     <div className={styles.map}>
@@ -48,10 +51,10 @@ export function Lab({ map, width, withNotices, isStrip }: LabProps) {
   const deck = (
     <div
       className={styles.deck}
-      onClickCapture={({ target }) => (target as Element).closest('[aria-haspopup]') ?? ui.getState().raiseLab(true)}
-      onFocus={({ target }) => target.matches(':focus-visible') && ui.getState().raiseLab(true)}
+      onClickCapture={({ target }) => (target as Element).closest('[aria-haspopup]') ?? raiseLab(true)}
+      onFocus={({ target }) => target.matches(':focus-visible') && raiseLab(true)}
     >
-      <PanelDeck />
+      <PanelDeck onShowMap={showsFailure ? undefined : showMap} />
     </div>
   )
   return (
@@ -65,12 +68,12 @@ export function Lab({ map, width, withNotices, isStrip }: LabProps) {
       {withNotices && <Notices />}
       <Split
         orientation={isBeside ? 'horizontal' : 'vertical'}
-        label={isBeside ? 'Width of the map' : 'Height of the map'}
-        share={chosen ?? Math.min(45, (100 * size) / room)}
-        onMove={move}
+        label={isBeside ? 'Width of the panels' : 'Height of the panels'}
+        share={100 - (chosen ?? Math.min(45, (100 * size) / room))}
+        onMove={(share) => move(100 - share)}
         sides={[
-          side('map', drawing, isMapFolded, () => ui.getState().enlarge('panel')),
-          side('deck', deck, enlarged === 'map', () => ui.getState().enlarge('map')),
+          side('deck', deck, enlarged === 'map', () => enlarge('map')),
+          side('map', drawing, isMapFolded, () => enlarge('panel')),
         ]}
       />
     </div>

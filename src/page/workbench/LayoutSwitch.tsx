@@ -8,7 +8,7 @@ import styles from './LayoutSwitch.module.css'
 
 const CHOICES = [
   { layout: 'write', title: 'Write', help: 'Show the code and the lab' },
-  { layout: 'watch', title: 'Watch', help: 'Give the lab all the room' },
+  { layout: 'watch', title: 'Watch', help: 'Hide the code to enlarge the lab' },
 ] as const
 
 /** Switches between Write and Watch. The pin shows whether the learner's choice overrides that of the steps. */

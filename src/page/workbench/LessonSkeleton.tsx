@@ -1,4 +1,4 @@
-import { Brand } from '../shared/brand/Brand.tsx'
+import { Brand } from '../shared/Brand.tsx'
 import { Skeleton } from '../design/Skeleton.tsx'
 import { useTitle } from '../shared/use-title.ts'
 import styles from './Page.module.css'

@@ -1,13 +1,22 @@
 import { Suspense, useEffect, useRef } from 'react'
 import { BookOpen, Code, Network, Play, Square } from 'lucide-react'
-import { useLessonStores, useRun, useStarting, useUi, isLive, type LessonStores, type Sheet } from '../lab/index.ts'
+import {
+  isDeployed,
+  useLessonStores,
+  useRun,
+  useStarting,
+  useUi,
+  isLive,
+  type LessonStores,
+  type Sheet,
+} from '../lab/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { classes } from '../design/index.ts'
 import { Guarded } from '../design/Guarded.tsx'
 import { EditorPane } from './EditorPane.tsx'
 import { useIsShown } from './introduced-controls.ts'
 import styles from './PhoneLayout.module.css'
-import { useFailureNeedsRoom } from './use-failure-room.ts'
+import { useDisplacedMap, useFailureNeedsRoom } from './use-map-room.ts'
 import { useParts } from './parts.ts'
 
 const SHEETS: { id: Sheet; title: string; Icon: typeof Code }[] = [
@@ -23,6 +32,7 @@ export function PhoneLayout() {
   const sheet = useUi((ui) => ui.sheet)
   const isPanelEnlarged = useUi((ui) => ui.enlarged === 'panel')
   const showsFailure = useFailureNeedsRoom()
+  const showMap = useDisplacedMap()
   const isDebugging = useUi((ui) => ui.debugging !== null)
   const showsChecks = useUi((ui) => ui.panel === 'checks')
   const asked = useUi((ui) => ui.asked)
@@ -54,16 +64,16 @@ export function PhoneLayout() {
         )}
         {sheet === 'panels' && (
           <div className={classes(styles.sheet, styles.over)}>
-            {!isPanelEnlarged && !showsFailure && (
+            <div ref={deck} className={styles.deck} tabIndex={-1}>
+              <PanelDeck onShowMap={showMap} />
+            </div>
+            {!isPanelEnlarged && !showsFailure && !showMap && (
               <div className={styles.map}>
                 <ServiceMap snug />
               </div>
             )}
-            <div ref={deck} className={styles.deck} tabIndex={-1}>
-              <PanelDeck />
-            </div>
             {showsChecks && !showsFailure && <SheetFoot sheet="panels" />}
-            {hasTime && (
+            {hasTime && !showsFailure && (
               <div className={styles.time}>
                 <TimeBar />
               </div>
@@ -78,6 +88,7 @@ export function PhoneLayout() {
 
 const SUBJECTS: Partial<Record<LessonStores['kind'], string>> = {
   sitting: 'Sitting',
+  incident: 'Incident',
   folder: 'Folder',
   project: 'Project',
   host: 'Host',
@@ -102,7 +113,7 @@ function BottomBar() {
           {id === 'prose' ? (SUBJECTS[kind] ?? 'Lesson') : title}
         </button>
       ))}
-      {kind !== 'sitting' ? (
+      {!isDeployed(kind) ? (
         <RunItem />
       ) : (
         <Suspense>

@@ -62,7 +62,7 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
           : `It goes back to how it was ${when}.`}{' '}
       {stores.versions ? 'Your work is kept as an earlier version.' : 'You can undo this while the page is open.'}
       {isFreshStart &&
-        ' If you then pass without the solution or your earlier versions, the lesson counts as passed without the solution.'}
+        ' If you then pass without viewing the solution or an earlier version, your pass is no longer marked as using the solution.'}
     </Dialog>
   )
 }

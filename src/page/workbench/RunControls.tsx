@@ -2,6 +2,7 @@ import { Play, RotateCw, Square } from 'lucide-react'
 import { useRun, useStarting, useUi, isLive } from '../lab/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { Button, IconButton, Tooltip } from '../design/index.ts'
+import { useMainAction } from './use-main-action.ts'
 import styles from './Header.module.css'
 
 export function RunControls() {
@@ -9,6 +10,7 @@ export function RunControls() {
   const status = useRun((run) => run.status)
   const live = isLive({ status })
   const starting = useStarting()
+  const isMain = useMainAction() === 'run'
   const showSheet = useUi((ui) => ui.showSheet)
   const run = () => {
     command('run')
@@ -25,7 +27,7 @@ export function RunControls() {
       <Tooltip text={live ? 'Run again from the start' : 'Run the lab'} keys={live ? undefined : 'Ctrl+S'}>
         <Button
           size="sm"
-          variant={live ? 'secondary' : 'primary'}
+          variant={isMain ? 'primary' : 'secondary'}
           icon={live ? <RotateCw /> : <Play />}
           isDisabled={starting}
           onPress={run}

@@ -43,7 +43,7 @@ export class LabAnnouncer {
         return this.#settle(event.request, event.error)
       case 'process.ready': {
         const hasCrashed = this.#services.get(event.process)?.startsWith(EXITS.crash)
-        return void this.#services.set(event.process, hasCrashed ? 'crashed and came back' : 'came up')
+        return void this.#services.set(event.process, hasCrashed ? 'crashed and restarted' : 'came up')
       }
       case 'process.exit':
         return void this.#services.set(event.process, EXITS[event.cause])
@@ -102,7 +102,7 @@ const namesText = (names: string[]): string =>
 function outcomeText({ name, outcomes }: Sent): string {
   const all = [...outcomes.values()]
   if (all.length === 1)
-    return typeof all[0] === 'number' ? `Status ${all[0]} for ${name}.` : `Nothing came back for ${name}: ${all[0]}.`
+    return typeof all[0] === 'number' ? `Status ${all[0]} for ${name}.` : `No response to ${name}: ${all[0]}.`
   const kinds = Map.groupBy(all, (one) => (typeof one === 'number' ? `status ${one}` : 'nothing'))
   return `${name}, ${all.length} times: ${[...kinds].map(([kind, its]) => `${its.length} got ${kind}`).join(', ')}.`
 }

@@ -14,7 +14,7 @@ import {
   Undo2,
   Upload,
 } from 'lucide-react'
-import { canEdit } from '../lab/index.ts'
+import { isDeployed, canEdit } from '../lab/index.ts'
 import { plainToast, type MenuEntry } from '../design/index.ts'
 import { countEdited } from './count-edited.ts'
 import { addFiles, pickFiles } from './files/add-files.ts'
@@ -134,7 +134,7 @@ export function filesMenu(
             onSelect: () => command('folder'),
           },
         ]),
-    ...(kind !== 'sitting'
+    ...(!isDeployed(kind)
       ? [
           {
             id: 'copy',

@@ -11,7 +11,7 @@ export const ENLARGE_KEYS = { code: 'Alt+Shift+L', map: 'Alt+Shift+M', panel: 'A
 
 /**
  * The boundaries that the learner can move. `text` is between the text and everything else. The code is above the lab
- * (`code-above`) or beside it. The map is beside the panels, above them in a column, or above them while watching.
+ * (`code-above`) or beside it. The map is beside the panels, or shares their column (`map-above`, `map-watching`).
  * On a tablet, the text is beside the lab, and the code below both.
  */
 export type Boundary =
@@ -23,7 +23,7 @@ type Sizes = Pick<Settings, 'layout'>
 /** The group in the settings that holds the boundaries. */
 export const BOUNDARIES = 'boundaries'
 
-/** Returns the share of the pane before a boundary, in per cent, if the learner has moved that boundary. */
+/** Returns the share of the text, the code or the map, in per cent, if the learner has moved that boundary. */
 export const chosenShare = (settings: Sizes, boundary: Boundary): number | undefined =>
   settings.layout[BOUNDARIES]?.[boundary] ?? fromThreeColumns(settings)[boundary]
 

@@ -11,7 +11,8 @@ export interface WorkbenchParts {
   SheetFoot: ComponentType<{ sheet: Sheet }>
   Notices: ComponentType
   ServiceMap: ComponentType<{ snug?: boolean }>
-  PanelDeck: ComponentType
+  /** `onShowMap` is given while the panels have the map's room. */
+  PanelDeck: ComponentType<{ onShowMap?: (() => void) | undefined }>
   TimeBar: ComponentType
   /** Takes the place of the editor while it is open. */
   Debugger: ComponentType

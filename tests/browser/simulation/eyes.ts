@@ -109,7 +109,7 @@ export function installEyes(addresses: Record<Place, string>): void {
   function readClock(): Screen['clock'] {
     if (controls(NAMES.resume).length > 0) return 'paused'
     const words = textOf('[role=timer] + small')
-    return words === 'time left' ? 'running' : /without you|your result/.test(words) ? 'over' : null
+    return words === 'time left' ? 'running' : /unattended|your result/.test(words) ? 'over' : null
   }
 
   function readUnfinished(): Place[] | null {

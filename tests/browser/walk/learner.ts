@@ -4,7 +4,7 @@ import { PANEL_TITLES, type PanelId } from '../../../src/contract/panels.ts'
 import { slug } from '../../../src/course/lesson/slug.ts'
 import { MS, SECOND } from '../../../src/lib/time.ts'
 import { editedText } from '../../lessons/walk-line.ts'
-import { openFile, replaceFile, SLOW, chooseLayout } from '../page.ts'
+import { openFile, replaceFile, SLOW, chooseLayout, showMap } from '../page.ts'
 import { expect, type Locator, type Page } from '../test.ts'
 import type { HeldLab, ShownLesson } from './held-lab.ts'
 import type { Link, Move } from './plan.ts'
@@ -181,6 +181,7 @@ export class Learner {
 
   async #actOnMap(verb: 'crash' | 'stop' | 'restart', service: string): Promise<void> {
     await this.#lab.drawn()
+    await showMap(this.#page)
     const name = new RegExp(`^Service ${service}\\s*:`)
     await this.#page.getByRole('region', { name: 'Service map' }).getByRole('button', { name }).click()
     await this.#button({ crash: 'Crash', stop: 'Stop', restart: 'Restart' }[verb]).click()

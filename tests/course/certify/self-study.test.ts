@@ -62,13 +62,13 @@ it('[A15] reads a file that an editor has saved again', () => {
 it.each([
   ['a file', 'hello\\")', 'bye\\")', /^refused: .*does not match its fingerprint/],
   ['the score in the evidence', '"points": 2', '"points": 3', /^refused: .*does not match its fingerprint/],
-  ['the score on the sheet', '2 of 2 points', '12 of 12 points', /^refused: .*does not say what its evidence says/],
-  ['the name on the sheet', '<bdi>Learner One', '<bdi>Learner Two', /^refused: .*does not say/],
-  ['the mark', 'Self-study, not supervised', 'Supervised', /^refused: .*does not say/],
+  ['the score on the sheet', '2 of 2 points', '12 of 12 points', /^refused: .*does not match its evidence/],
+  ['the name on the sheet', '<bdi>Learner One', '<bdi>Learner Two', /^refused: .*does not match its evidence/],
+  ['the mark', 'Self-study, not supervised', 'Supervised', /^refused: .*does not match its evidence/],
   ['the address', '"site": "https', '"site": "javascript', /^refused: .*“site” is missing or invalid/],
   ['a path', '"old.py"', '"../old.py"', /^refused: .*“lessons.0.edits/],
   ['the fields', '"name":', '"signed": true, "name":', /^refused: .*fields that no certificate has/],
-  ['the version', '"version": 1', '"version": 5', /^unrepeated: .*newer version/],
+  ['the version', '"version": 1', '"version": 6', /^unrepeated: .*newer version/],
 ])('[A15] notices a change of %s', (_what, from, to, expected) => {
   expect(answerTo(() => read(FILE.replace(from, to)))).toMatch(expected)
 })

@@ -68,7 +68,7 @@ it('[PG24] makes no link to a run that has had the solution, unless the author a
   draft.state.setState({ focus: { kind: 'solution' } })
   await run()
   draft.state.setState({ focus: { kind: 'starter' } })
-  await expect(draft.share()).rejects.toThrow('holds the lesson’s solution')
+  await expect(draft.share()).rejects.toThrow('contains the lesson’s solution')
   await expect(draft.share({ withSolution: true })).resolves.toMatch(/^\/run\//)
   await run()
   await expect(draft.share()).resolves.toMatch(/^\/run\//)

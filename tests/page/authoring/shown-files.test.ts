@@ -38,14 +38,14 @@ it('[AU5] undoes a deletion in the version in which it was made', () => {
   expect(draft()).toEqual(EXAMPLE)
 })
 
-it('[AU5] does not let an edit replace a diff that no longer fits', () => {
+it('[AU5] does not let an edit replace a diff that no longer applies', () => {
   const { shown, draft, show, told } = open({ kind: 'solution' })
   const solved = getFileText(shown().files, MAIN)!.replace('"world"', '"moon"')
   shown().edit(MAIN, solved)
   const before = draft()
   show({ kind: 'mutant', name: 'greets-nobody' })
   shown().edit(MAIN, `${solved} `)
-  expect([draft(), shown().files[MAIN], told]).toEqual([before, solved, [expect.stringContaining('no longer fits')]])
+  expect([draft(), shown().files[MAIN], told]).toEqual([before, solved, [expect.stringContaining('no longer applies')]])
   shown().remove('mutant.diff')
   shown().edit(MAIN, solved.replace('"moon"', '""'))
   expect(draft()['mutants/greets-nobody/mutant.diff']).toContain('-    return {"hello": "moon"}')
@@ -110,7 +110,7 @@ it.each([
   [MAIN, 'orders/extra.py', 'Another version of the lesson already has orders/extra.py.'],
   [MAIN, 'checks/main.py', 'cannot move between'],
   ['given.py', 'other.py', 'comes from the template'],
-  ['lesson.md', 'lesson/text.md', 'needs lesson.md'],
+  ['lesson.md', 'lesson/text.md', 'lesson.md is required'],
 ])('[AU21] does not rename %s to %s', (from, to, why) => {
   const files = { ...EXAMPLE, 'solution/orders/extra.py': 'the answer' }
   const { shown, draft } = open({ kind: 'starter' }, files, { 'given.py': '' })

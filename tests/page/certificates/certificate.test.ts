@@ -312,12 +312,12 @@ describe('[A19] [D26] a course with a core path, and a part to test out of', () 
   })
 
   it.each<[Partial<Covers>, string, RegExp]>([
-    [{ testedOut: [] }, 'cccc', /^refused: It has no work/],
-    [{ testedOut: ['Another'] }, 'cccc', /^refused: .*tested out of/],
-    [{ path: 'whole' }, 'cccc', /^refused: It has no work/],
-    [{ minutes: 35 }, 'cccc', /^refused: Its hours/],
+    [{ testedOut: [] }, 'cccc', /^refused: The certificate has no work/],
+    [{ testedOut: ['Another'] }, 'cccc', /^refused: .*misstates which parts/],
+    [{ path: 'whole' }, 'cccc', /^refused: The certificate has no work/],
+    [{ minutes: 35 }, 'cccc', /^refused: The stated hours/],
     [{ minutes: 35 }, 'older', /^confirmed/],
-    [{ minutes: 900 }, 'older', /^unrepeated: .*Its hours/],
+    [{ minutes: 900 }, 'older', /^unrepeated: .*The stated hours/],
   ])('judges a claim of %j from version %s', async (change, course, expected) => {
     const saved = (await after('p/b'))[1]!
     const claimed = { ...saved, covers: { ...saved.covers!, ...change }, versions: { ...saved.versions, course } }
@@ -361,13 +361,37 @@ it('[A23] carries the use of solutions and the best defence, under titles that c
     await noteDefence(stores.progress, 'p/b', { at, score, challenges: 5 })
   const saved = readCertificate(new TextEncoder().encode(writeCertificate(evidence(), '')))
   expect(saved).toMatchObject({
-    version: 4,
+    version: 5,
     lessons: [{ aid: 'solution' }, { aid: 'none', defence: { score: 4, challenges: 5, attempts: 3 } }],
   })
   expect(await verdictOn(saved)).toMatch(/^confirmed/)
-  expect(await verdictOn(withWork(saved, { title: 'none”. Supervised: “All' }))).toMatch(/^refused: .*another title/)
+  expect(await verdictOn(withWork(saved, { title: 'none”. Supervised: “All' }))).toMatch(
+    /^refused: .*a different title/,
+  )
   const hidden = writeCertificate(withFingerprint({ ...saved, version: 2 }), '')
   expect(() => readCertificate(new TextEncoder().encode(hidden))).toThrow('no certificate of its version')
+})
+
+it('[IP8] counts the holder’s incidents, and says that grading cannot confirm them', async () => {
+  const { browser, pass, evidence } = await site()
+  for (const [lesson] of Object.values(LESSONS)) await pass(lesson!)
+  expect(writeCertificate(evidence(), '')).not.toContain('ncidents')
+  const entry = {
+    lessonId: 'p/a',
+    isModel: false,
+    began: 0,
+    ended: 1,
+    cause: { id: '', kind: '', name: '' },
+    points: 0,
+  }
+  const log = [true, false, true].map((isResolved, i) => ({ ...entry, id: `i${i}`, isResolved }))
+  browser.sittings.set('incident-log', JSON.stringify([...log, 'damaged']))
+  const file = writeCertificate(evidence(), '')
+  expect(file).toMatch(/Resolved 2 of 3 simulated incidents.*defences and incidents are as the holder/s)
+  const saved = readCertificate(new TextEncoder().encode(file))
+  expect(await verdictOn(saved)).toMatch(/^confirmed/)
+  const backdated = writeCertificate(withFingerprint({ ...saved, version: 4 }), '')
+  expect(() => readCertificate(new TextEncoder().encode(backdated))).toThrow('no certificate of its version')
 })
 
 it('[A16] confirms work on its own variant, whatever its logs, and stores nothing', async () => {
@@ -386,11 +410,19 @@ const WRONG = { edits: { 'word.txt': 'water', 'checks/test_word.py': 'water' } }
 it.each<[string, (evidence: Evidence) => Evidence, RegExp]>([
   ['files and their checks', (one) => withWork(one, WRONG), /^refused: The work does not pass/],
   ['score', (one) => withWork(one, { points: 9, pointsMax: 9 }), /^refused: .*earns 2 of 2 points.*claims 9 of 9/],
-  ['lessons, with one left out', (one) => ({ ...one, lessons: one.lessons.slice(1) }), /^refused: It has no work/],
-  ['lessons, with one twice', (one) => ({ ...one, lessons: [...one.lessons, one.lessons[0]!] }), /^refused: It counts/],
+  [
+    'lessons, with one left out',
+    (one) => ({ ...one, lessons: one.lessons.slice(1) }),
+    /^refused: The certificate has no work/,
+  ],
+  [
+    'lessons, with one twice',
+    (one) => ({ ...one, lessons: [...one.lessons, one.lessons[0]!] }),
+    /^refused: The certificate lists lessons/,
+  ],
   ['kind', (one) => ({ ...one, kind: 'exam', lessons: one.lessons.slice(1) }), /^refused: .*no certificate for/],
   ['title', (one) => ({ ...one, title: 'Surgery' }), /^refused: .*calls the certificate “Words”/],
-  ['skills', (one) => ({ ...one, skills: ['Surgery'] }), /^refused: .*skills differ/],
+  ['skills', (one) => ({ ...one, skills: ['Surgery'] }), /^refused: .*listed skills are not/],
   ['files and edition', (one) => withWork(one, { ...WRONG, version: 'old' }), /^unrepeated: .*another edition/],
   ['files and sandbox', (one) => withWork(one, { ...WRONG, sandbox: 'old' }), /^unrepeated: .*version of the sandbox/],
   ['sandbox alone', (one) => withWork(one, { sandbox: 'old' }), /^confirmed/],
@@ -417,7 +449,7 @@ it('[D14] grades work by the archived edition that it passed, even if the checks
   const stricter = { ...LESSONS, 'p/a': [variant('p/a', 'green tea')] }
   const evidence = await earned()
   expect(await verdictOn(evidence, stricter)).toMatch(/^unrepeated/)
-  expect(await verdictOn(evidence, stricter, LESSONS['p/a'])).toMatch(/^confirmed.*the edition that it was done on/)
+  expect(await verdictOn(evidence, stricter, LESSONS['p/a'])).toMatch(/^confirmed.*its original edition/)
   expect(await verdictOn(withWork(evidence, WRONG), stricter, LESSONS['p/a'])).not.toMatch(/^confirmed/)
 })
 
@@ -444,7 +476,7 @@ it.each<[Partial<SittingRecord>, RegExp]>([
   [{ handedIn: 11 * MINUTE }, /^refused: .*after its time was up/],
   [{ commands: [toTimedCommand(1, { type: 'stop', process: 'outside' })] }, /^refused: .*not allowed/],
   [{ day: '2026-12-24' }, /^refused: .*a different lesson/],
-  [{ edition: 'other' }, /^refused: .*tasks that its seed draws/],
+  [{ edition: 'other' }, /^refused: .*not the ones that its seed generates/],
   [{ edition: 'other', versions: undefined }, /^unrepeated: .*another edition/],
 ])('[A16] does not replay a sitting with %j', async (change, expected) => {
   const exam = { ...(await quiz()), edition: 'eeee' }
@@ -486,8 +518,10 @@ it('[A25] confirms the titles and skills that the lessons once had, and no other
   const earlier = Object.values(LESSONS).map(([one]) => ({ ...one!, names }))
   expect(await verdictOn(saved, today)).toMatch(/^unrepeated: .*another edition of the course/)
   expect(await verdictOn(saved, today, earlier)).toMatch(/^confirmed/)
-  expect(await verdictOn({ ...saved, skills: [...saved.skills, 'Surgery'] }, today, earlier)).toMatch(/skills differ/)
-  expect(await verdictOn(withWork(saved, { title: 'Surgery' }), today, earlier)).toMatch(/another title/)
+  expect(await verdictOn({ ...saved, skills: [...saved.skills, 'Surgery'] }, today, earlier)).toMatch(
+    /listed skills are not/,
+  )
+  expect(await verdictOn(withWork(saved, { title: 'Surgery' }), today, earlier)).toMatch(/a different title/)
 })
 
 it('[A17] a course is for a class if it says so, or else if it has a title', () => {

@@ -28,7 +28,7 @@ const RELEASED = JSON.parse(fs.readFileSync(path.join(ROOT, 'tests/surface/relea
 
 const lessons = (await loadLessons(ROOT)).map(({ lesson }) => lesson)
 const cards = lessons.map(toLessonCard)
-const awards = listAwards('', cards, {})
+const awards = listAwards('', cards, { skills: Object.fromEntries(lessons.map(({ id, skills = [] }) => [id, skills])) })
 const [whole, core] = [awards[0]!, awards[1]!]
 
 function passes(ids: string[], edition: string): Record<string, LessonProgress> {
@@ -46,12 +46,35 @@ it('[A18] a certificate of the released course still has the lessons and skills 
   expect(findClaimMismatch({ ...saved, version: 1, skills: RELEASED.skills }, awards, 'today')).toBeNull()
 })
 
+it('[A26] a certificate names the skills of the lessons that were done, and no others', () => {
+  const evidence = evidenceFor(
+    core,
+    passes(
+      core.cards.map(({ id }) => id),
+      core.edition!,
+    ),
+  )
+  for (const skill of ['Kafka', 'PostgreSQL', 'Docker and Kubernetes', 'Incident response'])
+    expect(evidence.skills).toContain(skill)
+  expect([evidence.skills.includes('Redis'), whole.skills.includes('Redis')]).toEqual([false, true])
+  const version = evidence.versions.course
+  expect(findClaimMismatch(evidence, awards, version)).toBeNull()
+  expect(findClaimMismatch({ ...evidence, skills: whole.skills }, awards, version)?.outcome).toBe('refused')
+})
+
+it('[A26] testing out of a part keeps only the skills of its test', () => {
+  const ids = core.cards.filter(({ part, testsOut }) => part.id !== '01-rest-apis' || testsOut).map(({ id }) => id)
+  const evidence = evidenceFor(core, passes(ids, core.edition!))
+  expect(core.skills.filter((skill) => !evidence.skills.includes(skill))).toEqual(['PostgreSQL'])
+  expect(findClaimMismatch(evidence, awards, evidence.versions.course)).toBeNull()
+})
+
 it('[D25] whoever had finished the released core path has its certificate, and nobody who passes those lessons now', () => {
   const byLesson = passes(RELEASED.core, RELEASED.edition)
   const evidence = evidenceFor(core, byLesson)
   expect(evidence.lessons.map(({ id }) => id).sort()).toEqual(RELEASED.core)
   expect(evidence).toMatchObject({ covers: { path: 'core', testedOut: [] } })
-  expect(evidence.skills).not.toContain('Serverless')
+  expect(evidence.skills).not.toContain('AWS Lambda')
   expect(findClaimMismatch(evidence, awards, 'today')).toBeNull()
   const later = passes(RELEASED.core, core.edition!)
   expect(isEarned(chooseAwardEdition(core, later), later)).toBe(false)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
-import { buildRecordFiles } from '../../../src/page/course/stores/record-files.ts'
+import { buildRecordFiles } from '../../../src/page/certificates/stores/record-files.ts'
 import { isFollowedByReview, placeText } from '../../../src/page/course/lesson-position.ts'
 import {
   findNextDestination,
@@ -9,7 +9,8 @@ import {
   nextLesson,
 } from '../../../src/page/course/next-lesson.ts'
 import { getPathName } from '../../../src/page/course/path-name.ts'
-import { listStartAnswers } from '../../../src/page/course/paths.ts'
+import { findPart } from '../../../src/page/course/path-as-part.ts'
+import { findPathAfter, listStartAnswers } from '../../../src/page/course/paths.ts'
 import { COURSE, idsOf, passed } from '../sample-course.ts'
 import { sampleLesson } from '../sample-lesson.ts'
 
@@ -59,7 +60,7 @@ describe('[D27] on the short course', () => {
     expect(['a', 'd', 'c', 'primer'].map((id) => placeText(COURSE, id, 'short'))).toEqual([
       'Lesson 1 of 4',
       'Lesson 3 of 4',
-      'Not in the short course',
+      'Not on your path',
       'Optional',
     ]))
   it('neighbours are its own, and no review of a part comes between', () => {
@@ -85,5 +86,28 @@ describe('[D27] on the short course', () => {
       'two-01-intro/mine.py',
       '02-more/mine.py',
     ])
+  })
+})
+
+describe('[D31] the on-call path', () => {
+  const cards = COURSE.map((card) =>
+    ['further', 'c', 'drill'].includes(card.id) ? { ...card, isOnCall: true as const } : card,
+  )
+
+  it('is offered beside the others, and only by a course that has one', () => {
+    expect(listStartAnswers(cards, () => '').map(({ name, first }) => `${name} from ${first.id}`)).toEqual([
+      'short from a',
+      'on-call from further',
+      'core from a',
+      'core from primer',
+    ])
+    expect(getPathName(COURSE, { path: 'on-call' })).toBe('core')
+  })
+  it('leads through its own lessons to its own record, and then to the core path', () => {
+    expect(placeText(cards, 'c', 'on-call')).toBe('Lesson 2 of 3')
+    expect(findNextDestination(cards, 'further', passed('further'), 'on-call').path).toBe('/lesson/c')
+    expect(findNextDestination(cards, 'drill', passed('further', 'c'), 'on-call').path).toBe('/part/on-call/review')
+    expect(idsOf(findPart(cards, 'on-call')!.cards)).toEqual(['further', 'c', 'drill'])
+    expect([findPathAfter(cards, 'short')?.name, findPathAfter(cards, 'on-call')?.name]).toEqual(['core', 'core'])
   })
 })

@@ -3,6 +3,7 @@ import { SECOND } from '../../../src/lib/time.ts'
 import { createStores, type PageStores } from '../../../src/page/shell/stores/stores.ts'
 import { createDailyReview } from '../../../src/page/practice/daily/stores/daily-review.ts'
 import { nextLesson } from '../../../src/page/course/next-lesson.ts'
+import { dueReviewOf } from '../../../src/page/practice/daily/stores/due.ts'
 import { unfinishedOf } from '../../../src/page/course/stores/unfinished.ts'
 import { GROWN_QUIZ, quiz } from '../../course/sitting/quiz.ts'
 import { begun, candidate, lesson as exam } from '../sittings/candidate.ts'
@@ -98,15 +99,11 @@ it('[U114] a page that stays open gets the new day and its review at midnight', 
   const item = { lessonId: lesson.id, kind: 'question', name: 'q' } as const
   await app.progress.getState().load()
   await daily.record(item, 'missed')
-  unfinishedOf(app)
-    .getState()
-    .watch(async () => true)
-  await vi.waitFor(() =>
-    expect(unfinishedOf(app).getState()).toMatchObject({ today: '2027-01-04', review: { today: [] } }),
-  )
+  const [unfinished, due] = [unfinishedOf(app), dueReviewOf(app)]
+  const shown = () => ({ today: unfinished.getState().today, review: due.getState().review })
+  unfinished.getState().watch(() => due.getState().refresh(async () => true))
+  await vi.waitFor(() => expect(shown()).toMatchObject({ today: '2027-01-04', review: { today: [] } }))
   wall += 1000
   timers.pass(1000)
-  await vi.waitFor(() =>
-    expect(unfinishedOf(app).getState()).toMatchObject({ today: '2027-01-05', review: { today: [item] } }),
-  )
+  await vi.waitFor(() => expect(shown()).toMatchObject({ today: '2027-01-05', review: { today: [item] } }))
 })

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
@@ -42,4 +43,19 @@ it('[Y2] has nothing to say about the lessons’ files, and nothing to format in
 it('formats, and says where it cannot', () => {
   expect(ruff.formatted("x = { 'a':1 }")).toBe('x = {"a": 1}\n')
   expect(() => ruff.formatted('def serve(:\n')).toThrow()
+})
+
+it('[Y7] lints without V8 optimising its two largest functions', () => {
+  const script = `
+    import fs from 'node:fs'
+    import * as module from './public/editor/ruff.js'
+    import { configureRuff } from './src/page/editor/python/ruff-rules.ts'
+    await module.default({ module_or_path: fs.readFileSync('public/editor/ruff_wasm_bg.wasm') })
+    configureRuff(module).faultsIn('total = add(1, 2)\\n'.repeat(200))`
+  const flags = ['--wasm-sync-tier-up', '--trace-wasm-compilation-times', '--input-type=module']
+  const trace = execFileSync(process.execPath, [...flags, '--eval', script], { cwd: ROOT, maxBuffer: 1e8 }).toString()
+  const compilersOfLarge = [...trace.matchAll(/using (\w+),.* bodysize (\d+)/g)]
+    .filter(([, , bytes]) => Number(bytes) > 300_000)
+    .map(([, compiler]) => compiler)
+  expect(compilersOfLarge).toEqual(['Liftoff', 'Liftoff'])
 })

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
-import { whenQuiet, yieldingToCheck } from '../../../src/page/editor/python/when-idle.ts'
+import { whenQuiet } from '../../../src/page/editor/python/when-idle.ts'
 
 let idle: (() => void)[] = []
 beforeEach(() => {
@@ -54,38 +54,4 @@ it('does nothing once it is cancelled', () => {
   cancel()
   becomeIdle()
   expect(work).not.toHaveBeenCalled()
-})
-
-function loading() {
-  const { run, checks, stores } = page()
-  run.setState({ boot: { phase: 'ready' } })
-  const help = { history: [] as string[], onLoaded: () => {} }
-  const stop = yieldingToCheck(stores, (onLoaded) => {
-    help.history.push('start')
-    help.onLoaded = onLoaded
-    return () => help.history.push('stop')
-  })
-  const check = () => {
-    checks.setState({ status: 'running' })
-    becomeIdle()
-    help.history.push('verdict')
-    checks.setState({ status: 'done' })
-    becomeIdle()
-  }
-  return { help, check, stop }
-}
-
-it('[Y5] help that is still loading gives way to a check, but only once', () => {
-  const { help, check, stop } = loading()
-  check()
-  check()
-  stop()
-  expect(help.history).toEqual(['start', 'stop', 'verdict', 'start', 'verdict', 'stop'])
-})
-
-it('[Y5] help that has loaded stays during a check', () => {
-  const { help, check } = loading()
-  help.onLoaded()
-  check()
-  expect(help.history).toEqual(['start', 'verdict'])
 })

@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest'
 import type { PathName } from '../../../src/page/shared/stores/settings.ts'
 import { toLocalDay } from '../../../src/page/shared/stores/progress/study-days.ts'
 import { isReadyForIncident } from '../../../src/page/home/incident.ts'
-import { findMilestone } from '../../../src/page/home/milestone.ts'
-import { reviewsText } from '../../../src/page/home/reviews-due.ts'
+import { findGoal } from '../../../src/page/home/goal.ts'
+import { reviewsText } from '../../../src/page/practice/daily/reviews-due.ts'
 import { stepText } from '../../../src/page/home/step-text.ts'
 import { listRecentDays, listStudyDays } from '../../../src/page/home/study-calendar.ts'
 import { COURSE, idsOf, passed } from '../sample-course.ts'
 
 const at = (day: number, hour: number): number => new Date(2027, 2, day, hour, 30).getTime()
 
-describe('[D29] the next milestone', () => {
-  const milestone = (name: PathName, next: string, ...ids: string[]) => {
-    const found = findMilestone(
+describe('[D29] the next goal', () => {
+  const goal = (name: PathName, next: string, ...ids: string[]) => {
+    const found = findGoal(
       COURSE,
       passed(...ids),
       name,
@@ -21,15 +21,15 @@ describe('[D29] the next milestone', () => {
     return found && [found.title, ...idsOf(found.cards)]
   }
   it('is the end of the present part, on the learner’s path', () => {
-    expect(milestone('core', 'b', 'a')).toEqual(['Finish part 1: Part 1', 'a', 'b', 'test'])
-    expect(milestone('all', 'd', 'a')).toEqual(['Finish part 2: Part 2', 'c', 'd'])
+    expect(goal('core', 'b', 'a')).toEqual(['Finish part 1: Part 1', 'a', 'b', 'test'])
+    expect(goal('all', 'd', 'a')).toEqual(['Finish part 2: Part 2', 'c', 'd'])
   })
   it('is the record on the short course, and then the core path', () => {
-    expect(milestone('short', 'b', 'a')).toEqual(['Your record of the short course', 'a', 'b', 'd', 'drill'])
-    expect(milestone('short', '', 'a', 'b', 'd', 'drill')?.[0]).toBe('The core path')
+    expect(goal('short', 'b', 'a')).toEqual(['Your record of the short course', 'a', 'b', 'd', 'drill'])
+    expect(goal('short', '', 'a', 'b', 'd', 'drill')?.[0]).toBe('The core path')
   })
   it('is gone when everything is finished', () => {
-    for (const name of ['short', 'core', 'all'] as const) expect(milestone(name, '', ...idsOf(COURSE))).toBeUndefined()
+    for (const name of ['short', 'core', 'all'] as const) expect(goal(name, '', ...idsOf(COURSE))).toBeUndefined()
   })
 })
 

@@ -37,7 +37,7 @@ runtime: {rollbacks: {strategy: always}}
 `
 
 describe('an experiment on the lab that is watched', () => {
-  const runtime = createNodeRuntime({ spare: false })
+  const runtime = createNodeRuntime()
   const lesson = { ...sampleLesson, start: { ...TWO, [FILE]: EXPERIMENT } }
   const workspace = createWorkspace(lesson, null)
   let control: RunControl

@@ -77,7 +77,7 @@ describe('the form of any fault', () => {
       'Plus or minus must be less than average_size.',
     ],
     ['slow', { values: { delay: '' } }, 'Added per step is missing: give the delay of each step'],
-    ['crash', { values: { nth: '2' } }, 'At is missing: nth and side are about an event.'],
+    ['crash', { values: { nth: '2' } }, 'At is missing: nth and side need an event to refer to.'],
     ['dns', { values: { names: 'a*b' } }, '* is allowed only at the end'],
     ['clock_skew', { values: { rate: '0' } }, 'Clocks run at must be a rate from 0.1 to 10.'],
     ['crash', { mode: 'percent', value: '120' }, 'percentage from 0 to 100'],

@@ -63,7 +63,7 @@ it('encodes a typed address only where it has to', () => {
 describe('urlProblem', () => {
   it.each([
     ['http://orders:8001/x', ''],
-    ['', 'Give an address'],
+    ['', 'Enter an address'],
     ['orders/x', 'not a valid URL'],
     ['https://orders', 'http://'],
   ])('%s', (url, says) => {

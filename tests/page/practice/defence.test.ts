@@ -8,7 +8,7 @@ import { takeTurns } from '../../../src/page/practice/defence/stores/turns.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import type { LessonProgress } from '../../../src/page/shared/stores/ports.ts'
 import { createDailyReview } from '../../../src/page/practice/daily/stores/daily-review.ts'
-import { findDueDefence } from '../../../src/page/course/due-defence.ts'
+import { inviteToDefence } from '../../../src/page/practice/defence/stores/invitation.ts'
 import { unfinishedOf } from '../../../src/page/course/stores/unfinished.ts'
 import { fakeBrowser, lesson, settle } from '../fakes.ts'
 
@@ -25,7 +25,7 @@ const passOf = (source: string, rest: Partial<LessonProgress> = {}): LessonProgr
 /** A browser whose lab draws up to `most` challenges. Approving earns a point. */
 function world(most = 5) {
   const browser = fakeBrowser()
-  const lab = { most, hasRoom: true, drawing: async (_place: number) => {}, marking: async () => {} }
+  const lab = { most, first: 0, hasRoom: true, drawing: async (_place: number) => {}, marking: async () => {} }
   const time = { day: 0, ms: 0 }
   const draws: { seed: string; practised: unknown; source: unknown }[] = []
   const openLab: Defences['openLab'] = async (_lesson, files) =>
@@ -34,7 +34,7 @@ function world(most = 5) {
         draws.push({ seed, practised, source: files[FILE] })
         for (let i = 0; i < Math.min(count, lab.most); i++) {
           await lab.drawing(i)
-          yield { id: `${seed} ${i}`, question: { kind: 'review' } } as Challenge
+          yield { id: `${seed} ${(i + lab.first) % count}`, question: { kind: 'review' } } as Challenge
         }
       },
       async mark(_challenge: Challenge, { kind }: Answer): Promise<Mark> {
@@ -98,9 +98,7 @@ describe('[DF10] a defence in the page', () => {
   it('is not offered after a pass with the model solution', async () => {
     const borrowed = passOf('model', { aid: 'solution' })
     expect(await (await world().tab(borrowed)).defences.open(lesson.id)).toBeNull()
-    expect(
-      findDueDefence({ ...lesson, milestone: { earlier: [], model: {}, inherited: [] } }, borrowed),
-    ).toBeUndefined()
+    expect(inviteToDefence({ ...lesson, milestone: { earlier: [], model: {}, inherited: [] } }, borrowed)).toEqual({})
   })
 
   it('records nothing if the code is too short', async () => {
@@ -153,6 +151,15 @@ describe('[DF15] after a reload, a defence', () => {
     expect(after()).toMatchObject({ at: 1, prediction: 2, draft, marks: [{ points: 1 }] })
     expect(after().challenges.map(({ id }) => id)).toEqual([0, 1, 2, 3, 4].map((i) => `${draws[0]!.seed} ${i}`))
     expect(draws[1]).toEqual(draws[0])
+  })
+
+  it('asks nothing twice if a new release draws in another order', async () => {
+    const { tab, lab, draws } = world()
+    lab.drawing = async (place) => (place < 2 ? undefined : never())
+    await (await tab(passOf('mine'))).start()
+    Object.assign(lab, { first: 3, drawing: async () => {} })
+    const after = await (await tab()).start()
+    expect(after().challenges.map(({ id }) => id)).toEqual([0, 1, 4, 3, 2].map((i) => `${draws[0]!.seed} ${i}`))
   })
 
   it('marks the answer that was given, and takes no other', async () => {
@@ -330,7 +337,8 @@ it('[U114] a defence is unfinished from its first challenge until its score is s
 
 it('[DF18] a milestone leads to its defence, until one is finished', () => {
   const milestone = { ...lesson, milestone: { earlier: [], model: {}, inherited: [] } }
-  expect(findDueDefence(milestone, passOf(''))?.path).toBe(`/defend/${lesson.id}`)
-  expect(findDueDefence(milestone, passOf('', { defences: [{ at: 1, score: 0, challenges: 5 }] }))).toBeUndefined()
-  expect(findDueDefence(lesson, passOf(''))).toBeUndefined()
+  expect(inviteToDefence(milestone, passOf('')).due?.path).toBe(`/defend/${lesson.id}`)
+  expect(inviteToDefence(milestone, passOf('', { defences: [{ at: 1, score: 0, challenges: 5 }] })).due).toBeUndefined()
+  expect(inviteToDefence(lesson, passOf('')).due).toBeUndefined()
+  expect(inviteToDefence(lesson, passOf('')).offer?.path).toBe(`/defend/${lesson.id}`)
 })

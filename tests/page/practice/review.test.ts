@@ -3,7 +3,7 @@ import type { CourseReviews, Review } from '../../../src/contract/review.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import { createDailyReview } from '../../../src/page/practice/daily/stores/daily-review.ts'
 import { gradeJudgement } from '../../../src/page/practice/review/stores/grade.ts'
-import type { Grade, Item } from '../../../src/page/course/stores/history.ts'
+import type { Grade, Item } from '../../../src/page/practice/review/stores/history.ts'
 import { fakeBrowser, lesson } from '../fakes.ts'
 
 const pull = (name: string): Review => ({ name, title: name, description: '', verdict: '', hunks: [] })

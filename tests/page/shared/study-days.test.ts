@@ -33,7 +33,7 @@ describe('[D30] a day of study', () => {
     other.clock.day = 9
     const restored = await other.app.loadProgress(await here.app.saveProgress())
     expect(other.app.studyDays()).toEqual(['2027-03-01', '2027-03-05'])
-    expect(restoredText(restored, [lesson])).toEqual(['Restored 1 day of study.'])
+    expect(restoredText(restored, [lesson])).toEqual(['Restored 1 day of study history.'])
   })
 
   it('survives damage to the others', () => {

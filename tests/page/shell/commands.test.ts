@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { escapeBidi } from '../../../src/lib/escape-bidi.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import { listLessonCommands, type PageActions } from '../../../src/page/shell/lab-page/commands/commands.ts'
+import { listPaletteCommands } from '../../../src/page/shell/lab-page/commands/palette-commands.ts'
 import { toKeyBinding, typesCode } from '../../../src/page/shell/lab-page/commands/use-key-listener.ts'
 import { applyEditsNow } from '../../../src/page/workbench/commands/run-commands.ts'
 import { rankCommands } from '../../../src/page/course/search/rank-commands.ts'
@@ -30,11 +31,8 @@ const page: PageActions = {
 const open = async (host?: string) => {
   const app = createStores({ cards: [lesson], loadLesson: async () => lesson }, { ...fakeBrowser().tab().ports, host })
   const stores = await app.openLesson(lesson)
-  return {
-    stores,
-    commands: () => listLessonCommands(app, stores, page),
-    named: (id: string) => listLessonCommands(app, stores, page).find((one) => one.id === id),
-  }
+  const commands = () => [...listLessonCommands(app, stores, page), ...listPaletteCommands(app, stores, page)]
+  return { stores, commands, named: (id: string) => commands().find((one) => one.id === id) }
 }
 
 describe('commands', () => {

@@ -178,7 +178,7 @@ it('[Z13] a full storage is reported and freed, and the next checkpoint is a com
   await saveAt(20)
   stored.isFull = true
   runTo(80)
-  await vi.waitFor(() => expect(state().notice).toContain('no room for checkpoints'))
+  await vi.waitFor(() => expect(state().notice).toContain('storage is full or blocked'))
   expect([state().phase, stored.head, stored.parts.size]).toEqual(['running', null, 0])
   stored.isFull = false
   await saveAt(200)

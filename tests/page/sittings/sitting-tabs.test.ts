@@ -12,7 +12,7 @@ it('[Z21] a report with a line that is too short is named before handing in', as
     return warningsOf({ ...state, plan, record: { ...state.record, report: Object.fromEntries(lines) } })
   }
   expect([warn('Only three words.'), warn('This one has four.')]).toEqual([
-    'Your report has 1 line of fewer than 4 words, so it would not earn full marks.',
+    'Your report has 1 answer of fewer than 4 words, so it would not earn full marks.',
     '',
   ])
 })

@@ -48,7 +48,7 @@ describe('[Z4] when the time runs out', () => {
 describe('[Z23] a hidden tab', () => {
   it.each([
     [40, /frozen or asleep for 0:40\. That counts as a pause/],
-    [100, /frozen or asleep for 1:40\..*run on by 0:40/],
+    [100, /frozen or asleep for 1:40\..*advanced by 0:40/],
   ])('that was frozen for %i s says what that has cost', async (seconds, notice) => {
     const { first, away } = await begun()
     away(seconds)

@@ -214,7 +214,7 @@ it('[Z4] a new sitting that the browser refuses to store runs as itself, and lea
   const { state } = await tab(true)
   expect(state()).toMatchObject({
     record: { seed: 20270102 },
-    notice: expect.stringContaining('does not store') as string,
+    notice: expect.stringContaining('cannot store') as string,
   })
   expect([...browser.sittings]).toEqual([...stored])
 })
@@ -225,7 +225,7 @@ it('[Z4] stores a refused sitting as soon as the browser has room again', async 
   const first = await tab()
   first.arrive()
   first.pass(1)
-  expect(first.state().notice).toContain('does not store')
+  expect(first.state().notice).toContain('cannot store')
   full.mockRestore()
   first.pass(20)
   expect(first.state().notice).toBe('')

@@ -22,7 +22,7 @@ it('[U43] a burst is announced once, when its last request has ended; other traf
     'GET /orders, 3 times: 2 got status 200, 1 got nothing.',
   )
   expect(after(2, sent('b'), { kind: 'client.failed', request: 'b', error: 'connection refused' })).toBe(
-    'Nothing came back for GET /orders: connection refused.',
+    'No response to GET /orders: connection refused.',
   )
 })
 
@@ -32,7 +32,7 @@ it('[U43] a service that crashes in a loop is announced every ten seconds', () =
     { kind: 'process.exit', process: 'orders', cause: 'crash' },
     { kind: 'process.ready', process: 'orders' },
   ]
-  const words = 'orders crashed and came back.'
+  const words = 'orders crashed and restarted.'
   expect([0, 1000, 9000, 10_000].map((now) => after(now, ...loop))).toEqual([words, '', '', words])
 })
 

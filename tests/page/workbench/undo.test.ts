@@ -31,7 +31,7 @@ it('[PG25] undoing asks before it takes away edits of what was added, and those 
   await undo()
   expect(state().files).toBe(files)
   const [words, action] = told[0]!
-  expect(words).toBe('Undoing this would also take away your later edits of stock/main.py.')
+  expect(words).toBe('Undoing this would also discard your later edits to stock/main.py.')
   action!.run()
   await expect.poll(() => told.at(-1)).toEqual(['Done.'])
   expect(state().files).toEqual({ 'compose.yaml': COMPOSE })

@@ -12,7 +12,7 @@ export const COLOURS: Colours = { main: '#24427a', deep: '#13274c', light: '#a5c
 /** What a certificate shows of its evidence. A preview has no fingerprint. */
 export type CertificateFields = Pick<
   Evidence,
-  'version' | 'name' | 'date' | 'kind' | 'title' | 'skills' | 'covers' | 'site'
+  'version' | 'name' | 'date' | 'kind' | 'title' | 'skills' | 'covers' | 'incidents' | 'site'
 > & {
   lessons: Pick<Work, 'title' | 'points' | 'pointsMax' | 'aid' | 'defence'>[]
   fingerprint: string | null
@@ -67,7 +67,12 @@ function accountOf(lessons: CertificateFields['lessons']): NonNullable<Sheet['no
   ]
 }
 
-const UNCONFIRMED = 'Solutions and defences are as the holder’s browser recorded them, which grading cannot confirm.'
+/** [IP8] */
+export const incidentsText = ({ closed, resolved }: NonNullable<Evidence['incidents']>): string =>
+  `Resolved ${resolved} of ${plural(closed, 'simulated incident')}, by stopping the harm and finding its cause.`
+
+const unconfirmed = (what: string): string =>
+  `${what} are as the holder’s browser recorded them, which grading cannot confirm.`
 
 /**
  * [A13] A verifier compares the text of a saved certificate with the text of this sheet. So the wording is part of the
@@ -81,6 +86,7 @@ export function buildSelfStudySheet({
   title,
   skills,
   covers,
+  incidents,
   site,
   lessons,
   fingerprint,
@@ -93,8 +99,8 @@ export function buildSelfStudySheet({
     title,
     ...words,
     ...(hasAccount({ kind, version }) && {
-      notes: accountOf(lessons),
-      conditions: `${words.conditions} ${UNCONFIRMED}`,
+      notes: [...accountOf(lessons), ...(incidents ? [{ heading: 'Incidents', text: incidentsText(incidents) }] : [])],
+      conditions: `${words.conditions} ${unconfirmed(incidents ? 'Solutions, defences and incidents' : 'Solutions and defences')}`,
     }),
     facts: [
       ...(kind === 'course' ? [plural(lessons.length, 'lesson')] : []),

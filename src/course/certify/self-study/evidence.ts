@@ -7,8 +7,8 @@ import { isRecord } from '../../../lib/is-record.ts'
 import { formatCertificateNumber } from '../certificate-number.ts'
 
 export const FORMAT = 'faultline-certificate'
-/** The second version adds `covers`, the third `aid` and `defence`, and the fourth `edition`. */
-export const VERSION = 4
+/** The second version adds `covers`, the third `aid` and `defence`, the fourth `edition`, and the fifth `incidents`. */
+export const VERSION = 5
 export const MAX_HOLDER_NAME_LENGTH = 100
 
 const text = (longest: number) => z.string().check(z.maxLength(longest))
@@ -42,7 +42,7 @@ export type Work = z.infer<typeof workSchema>
  */
 const evidenceSchema = z.strictObject({
   format: z.literal(FORMAT),
-  version: z.literal([1, 2, 3, VERSION]),
+  version: z.literal([1, 2, 3, 4, VERSION]),
   name: text(MAX_HOLDER_NAME_LENGTH).check(z.minLength(1)),
   /** The day on which the last of the lessons was finished. */
   date: z.iso.date(),
@@ -60,6 +60,15 @@ const evidenceSchema = z.strictObject({
       /** The titles of the parts in which the holder has skipped lessons. */
       testedOut: z.array(text(500)).check(z.maxLength(200)),
     }),
+  ),
+  /** [IP8] Those that the holder has closed in their projects, as their browser recorded them. Absent for none. */
+  incidents: z.optional(
+    z
+      .strictObject({
+        closed: z.int().check(z.minimum(1), z.maximum(1_000_000)),
+        resolved: z.int().check(z.minimum(0)),
+      })
+      .check(z.refine(({ closed, resolved }) => resolved <= closed)),
   ),
   /** The address of the course's site, without a #. */
   site: text(500).check(z.regex(/^https?:\/\/[\x21\x24-\x7e]+$/, 'must be the address of a site')),
@@ -117,7 +126,8 @@ export function parseEvidence(json: string): Evidence {
       place === '' ? 'it has fields that no certificate has' : `“${place}” is missing or invalid`,
     )
   }
-  if (!hasAccount(evidence) && evidence.lessons.some(({ aid, defence }) => aid ?? defence))
+  const hasAccountFields = evidence.incidents ?? evidence.lessons.some(({ aid, defence }) => aid ?? defence)
+  if ((hasAccountFields && !hasAccount(evidence)) || (evidence.incidents && evidence.version < 5))
     throw damagedEvidenceError('it has fields that no certificate of its version has')
   if (fingerprintOf(evidence) === evidence.fingerprint) return evidence
   throw new EvidenceError('refused', 'The evidence does not match its fingerprint: it was changed after it was saved.')
@@ -132,6 +142,6 @@ function jsonIn(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch {
-    throw damagedEvidenceError('it is cut short, or is not valid JSON')
+    throw damagedEvidenceError('it is truncated, or is not valid JSON')
   }
 }

@@ -29,21 +29,19 @@ const OPENING = new RegExp(`<script\\s[^<>]{0,100}id="${FORMAT}"[^<>]{0,100}>`)
 /** [A15] Reads a saved certificate. It is only searched as text, never run or shown. Throws an EvidenceError. */
 export function readCertificate(bytes: Uint8Array): Evidence {
   if (bytes.length > MAX_CERTIFICATE_BYTES)
-    throw unrelated(
-      `This file is larger than ${MAX_CERTIFICATE_BYTES / 1e6} MB, which is more than a certificate can be.`,
-    )
+    throw unrelated(`This file is larger than ${MAX_CERTIFICATE_BYTES / 1e6} MB, so it cannot be a certificate.`)
   const html = decodeText(bytes)
   const opening = OPENING.exec(html)
   if (opening === null) throw withoutEvidence(html)
   const from = opening.index + opening[0].length
   const to = html.indexOf('</script', from)
-  if (to < 0) throw damagedEvidenceError('the file is cut short')
+  if (to < 0) throw damagedEvidenceError('the file is truncated')
   const evidence = parseEvidence(html.slice(from, to))
   const shown = html.slice(html.indexOf('<main'), html.lastIndexOf('</main'))
   if (textIn(shown) === textIn(sheetHtml(buildSelfStudySheet(evidence)))) return evidence
   throw new EvidenceError(
     'refused',
-    'The certificate in this file does not say what its evidence says: its name, score or other text was changed.',
+    'The certificate in this file does not match its evidence: its name, score or other text was changed.',
   )
 }
 
@@ -52,7 +50,7 @@ const unrelated = (why: string): EvidenceError =>
 
 function withoutEvidence(text: string): EvidenceError {
   if (text.startsWith('%PDF')) return unrelated('A PDF shows the certificate, but does not contain the work.')
-  if (text.includes('Certificate of self-study')) return damagedEvidenceError('the file has lost it')
+  if (text.includes('Certificate of self-study')) return damagedEvidenceError('it is missing from the file')
   if (text.includes('verify.html#'))
     return new EvidenceError('unrelated', 'This is a signed certificate. Verify it at the address that it shows.')
   return unrelated('This file is not a certificate of self-study.')

@@ -42,7 +42,7 @@ export interface Authoring {
 }
 
 export const DRAFT_NOT_FOUND =
-  'This browser has no such draft. Unless a school keeps it for you, a draft is only in the browser that created it: download it there, and open the file here.'
+  'This draft was not found. Unless you are signed in to a school, a draft is stored only in the browser that created it: download it there, and open the file here.'
 
 export function createAuthoring(
   app: PlaygroundApp,

@@ -18,7 +18,7 @@ async function fetchData<T>(file: string): Promise<T> {
     return JSON.parse(await (await gunzipBody(response.body!)).text()) as T
   } catch (cause) {
     throw new Error(
-      `${file} could not be loaded from this site. Check your connection. A package for a learning platform lacks it.`,
+      `${file} could not be loaded from this site. Check your connection. Packages for learning platforms do not include this file.`,
       { cause },
     )
   }

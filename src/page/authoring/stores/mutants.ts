@@ -6,11 +6,11 @@ import type { Survivor } from './mutations.ts'
 import { focusOn, reveal } from './navigate.ts'
 import type { OpenDraft } from './open-draft.ts'
 
-/** Shows the solution under a new name. The first edit makes it a wrong solution. */
+/** Shows the solution under a new name. The first edit makes it a mutant. */
 export const beginMutant = (draft: OpenDraft, mistake: string): void =>
   focusOn(draft, { kind: 'mutant', name: freeMutantName(draft.files.getState().files, mistake) })
 
-/** Keeps a wrong solution that `mutate` has found. It has only that mistake, even if the solution has changed since. */
+/** Keeps a mutant that `mutate` has found. It has only that mistake, even if the solution has changed since. */
 export async function keepMutation(draft: OpenDraft, { file, source, what, line, solved }: Survivor): Promise<void> {
   const { draft: files } = await draft.read()
   const name = freeMutantName(files, what)
@@ -26,7 +26,7 @@ export function excuseMutation(draft: OpenDraft, { name }: Survivor): void {
   reveal(draft, HARMLESS_FILE, text.split('\n').findLastIndex((line) => line.includes('- why:')) + 1)
 }
 
-/** Deletes a wrong solution, and returns a function that brings it back. */
+/** Deletes a mutant, and returns a function that brings it back. */
 export function deleteMutant(draft: OpenDraft, name: string): () => void {
   const own = Object.entries(draft.files.getState().files).filter(([path]) => path.startsWith(`mutants/${name}/`))
   draft.state.setState({ focus: { kind: 'solution' } })
@@ -34,7 +34,7 @@ export function deleteMutant(draft: OpenDraft, name: string): () => void {
   return () => void draft.write(Object.fromEntries(own))
 }
 
-/** Lets a wrong solution's mutant.yaml follow what the checks do with it. */
+/** Lets a mutant's mutant.yaml follow what the checks do with it. */
 export const followResults = (draft: OpenDraft, name: string): void =>
   void draft.write({
     [`mutants/${name}/${MUTANT_YAML}`]: pendingMutantYaml(getFirstCheckName(draft.files.getState().files)),

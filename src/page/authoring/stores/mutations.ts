@@ -20,7 +20,7 @@ const MUTATOR = {
 /** Fewer than `faultline mutate` tries, because the page has one sandbox for them. */
 const MAX_MUTATIONS = 50
 
-/** A wrong solution that passes, with its changed lines, and the solution from which it was made. */
+/** A mutant that passes, with its changed lines, and the solution from which it was made. */
 export type Survivor = Mutation & { diff: string[]; solved: Files }
 
 export interface MutationsState {
@@ -32,7 +32,7 @@ export interface MutationsState {
   stop(): void
 }
 
-/** "Find wrong solutions that pass": `faultline mutate` on a draft. */
+/** "Find mutants that pass": `faultline mutate` on a draft. */
 export function createMutations(prover: Prover): StoreApi<MutationsState> {
   let running = new AbortController()
   return createStore<MutationsState>()((set, get) => ({

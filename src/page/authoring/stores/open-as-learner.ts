@@ -7,6 +7,7 @@ import type { UntrustedLesson } from '../../../course/lesson/untrusted/read-fold
 import { toLinkBaseLesson } from '../../playground/folder/stores/lesson.ts'
 import type { AppStores } from '../../shared/stores/app-stores.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
+import { locateMistakes } from '../../lesson/locator/stores/locate-mistakes.ts'
 import { openPackages, type PackageStores } from '../../playground/packages/stores/packages.ts'
 import { loadDraft, NO_AUTOSAVE, openWork } from '../../lab/stores/saving/autosave.ts'
 import { createProgress } from '../../shared/stores/progress/progress.ts'
@@ -82,11 +83,11 @@ export async function openAsLearner(
       files,
       checks: () => lesson.checks,
       onVerdict: (verdict) => void progress.getState().record(lesson.id, verdict),
-      locatesIn: 'lesson',
     },
     settings,
     ports,
   )
+  locateMistakes(own, 'lesson')
   const run = own.run.store
   const saveLock = (text: string): void => void (lock = { [PACKAGE_LOCK]: text })
   const packages = openPackages(

@@ -32,7 +32,7 @@ export async function addPicture(draft: OpenDraft, file: File): Promise<string> 
   if (!PICTURE_TYPES.includes(file.type)) return `${file.name} was not added: use PNG, JPEG, WebP, GIF, AVIF or SVG.`
   const picture = file.size > LESSON_LIMITS.picture ? await shrunk(file).catch(() => file) : file
   if (picture.size > LESSON_LIMITS.picture)
-    return `${file.name} was not added: a picture may have ${LESSON_LIMITS.picture / 1e6} MB. Crop it, or save it as WebP.`
+    return `${file.name} was not added: a picture can be at most ${LESSON_LIMITS.picture / 1e6} MB. Crop it, or save it as WebP.`
   const content = toFileContent(new Uint8Array(await picture.arrayBuffer()))
   const { files } = draft.files.getState()
   const [name, ending] = [slug(file.name.replace(/\.\w+$/, '')) || 'picture', ENDINGS[picture.type]]
@@ -46,5 +46,5 @@ export async function addPicture(draft: OpenDraft, file: File): Promise<string> 
   if (!draft.write({ [path]: content, 'lesson.md': source })) return 'Another tab is editing this draft.'
   const at = source.split('\n')[line - 1]!.indexOf(`](${path})`)
   draft.ui.getState().revealCode('lesson.md', line, [at, at])
-  return `${picture === file ? 'Added' : 'Added a smaller copy as'} ${path}. Now type what it shows, for those who cannot see it.`
+  return `${picture === file ? 'Added' : 'Added a smaller copy as'} ${path}. Now type its alt text, for readers who cannot see it.`
 }

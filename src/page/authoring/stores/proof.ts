@@ -48,7 +48,7 @@ export const isSameRow = (a: Pick<Row, 'kind' | 'name'>, b: Pick<Row, 'kind' | '
 export const isProved = ({ status, rows, broken }: ProofState): boolean =>
   status === 'done' && broken.length === 0 && rows.every(({ ok }) => ok)
 
-/** A mistake in the text, or in one wrong solution, does not keep the rest from being checked. */
+/** A mistake in the text, or in one mutant, does not keep the rest from being checked. */
 function runnable(loaded: LoadedLesson): LoadedLesson {
   const isSound = (name: string): boolean => !loaded.problems.some(({ file }) => file.startsWith(`mutants/${name}/`))
   return {

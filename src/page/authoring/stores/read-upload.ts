@@ -12,8 +12,8 @@ export async function readUpload({ name, origin, entries, left }: Upload, place:
   const bytes = own.reduce((sum, { size }) => sum + size, 0)
   if (own.length > LESSON_LIMITS.files || bytes > LESSON_LIMITS.bytes)
     throw new Error(
-      `The lesson in ${origin} has ${plural(own.length, 'file')} with ${Math.ceil(bytes / 1e5) / 10} MB. ` +
-        `The limits are ${LESSON_LIMITS.files} files and ${LESSON_LIMITS.bytes / 1e6} MB: remove what it does not need.`,
+      `The lesson in ${origin} has ${plural(own.length, 'file')}, totalling ${Math.ceil(bytes / 1e5) / 10} MB. ` +
+        `The limits are ${LESSON_LIMITS.files} files and ${LESSON_LIMITS.bytes / 1e6} MB: remove unneeded files.`,
     )
   const files: Files = {}
   for (const { path, read } of own) files[path] = toFileContent(await read(new AbortController().signal))

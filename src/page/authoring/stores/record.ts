@@ -21,7 +21,7 @@ const TRIAL_SEEDS = [1, 2, 3, 4]
 
 async function textIn(draft: OpenDraft): Promise<LessonMarkdown> {
   const { draft: files, settled, isSettled } = await draft.read()
-  if (!isSettled) throw new Error('Correct the frontmatter of lesson.md first: requests and faults are saved there.')
+  if (!isSettled) throw new Error('Fix the frontmatter of lesson.md first: requests and faults are saved there.')
   return {
     ...settled,
     source: getFileText(files, 'lesson.md')!,
@@ -38,7 +38,7 @@ function insert(draft: OpenDraft, { source, line }: InsertResult, others: Files 
 export async function addLinks(draft: OpenDraft, acts: readonly Act[]): Promise<void> {
   const inserted = withLinks(await textIn(draft), acts)
   if (inserted === null)
-    throw new Error('A link sends a request, injects a fault or runs kubectl. Choose one of those.')
+    throw new Error('A link sends a request, injects a fault or runs kubectl. Select at least one such action.')
   insert(draft, inserted)
 }
 
@@ -75,9 +75,9 @@ export async function addCheck(
   signal: AbortSignal,
 ): Promise<FittedCheck> {
   if (!acts.some((act) => act.type === 'http'))
-    throw new Error('A check looks at responses. Choose at least one request.')
+    throw new Error('A check compares responses. Select at least one request.')
   if (acts.some(isWaiting))
-    throw new Error('A request is still waiting for its response. Let the lab go on, and try again.')
+    throw new Error('A request is still waiting for its response. Let the lab run, then try again.')
   const reading = await draft.read()
   const host = await draft.prover.hostFor(reading, signal)
   const name = freeCheckName(reading.draft, about.title)

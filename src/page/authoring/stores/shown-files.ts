@@ -92,7 +92,7 @@ export function showFiles(
     // The file of the version below is no later edit, about which Undo would have to ask.
     for (const path of back) if (lost.at(-1)?.after[path] === null) lost.at(-1)!.after[path] = shown[path]!
     if (refusal !== '') tell(refusal)
-    else if (back.length > 0) tell(`${back.join(', ')}: this version now has the same as ${BELOW[focus.kind]}.`)
+    else if (back.length > 0) tell(`${back.join(', ')}: reset to the version in ${BELOW[focus.kind]}.`)
   })
   refresh()
   return { workspace: Object.assign(workspace, { showVersionOf }), refresh }

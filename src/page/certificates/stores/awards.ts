@@ -11,12 +11,14 @@ import {
 import {
   findBuiltInTitle,
   examTitle,
+  listNamedSkills,
   pickSkills,
   skillsOfCourse,
+  summariseLessons,
   WHOLE_COURSE,
 } from '../../../course/certify/titles-and-skills.ts'
-import type { LessonCard } from '../../shared/stores/contract.ts'
-import { accountFor } from '../../course/stores/lesson-account.ts'
+import type { Glossary, Lesson, LessonCard } from '../../shared/stores/contract.ts'
+import { accountFor } from './lesson-account.ts'
 import type { LessonProgress } from '../../shared/stores/ports.ts'
 import { isComplete, isPassedBefore } from '../../shared/stores/progress/progress.ts'
 import { isInherited } from '../../shared/stores/progress/split-lesson-passes.ts'
@@ -24,7 +26,9 @@ import type { LabPorts } from '../../lab/stores/ports.ts'
 
 /** A certificate that this course offers, and the lessons that it takes. */
 export interface Award extends Pick<Evidence, 'kind' | 'course' | 'title' | 'skills' | 'covers'> {
-  cards: LessonCard[]
+  cards: (LessonCard & Pick<Lesson, 'skills'>)[]
+  /** [A26] What its certificates list as skills if they were saved before the course named any. */
+  summary?: string[]
   /** [D26] Those of `cards` that a learner does not need who tests out of their part. */
   skippable?: LessonCard[]
   edition?: string
@@ -37,10 +41,16 @@ type ByLesson = Readonly<Record<string, LessonProgress>>
 const minutesOf = (cards: readonly LessonCard[]): number => cards.reduce((sum, { minutes }) => sum + minutes, 0)
 
 /** [A13] The whole course, its core path if it has one, and each exam. `title` is '' for a course without one. */
-export function listAwards(title: string, cards: readonly LessonCard[], objectives: Record<string, string[]>): Award[] {
+export function listAwards(
+  title: string,
+  cards: readonly LessonCard[],
+  { objectives = {}, skills = {} }: Partial<Glossary>,
+): Award[] {
   if (cards.length === 0) return []
   const course = title || findBuiltInTitle(cards)
-  const ordered = cards.toSorted((a, b) => a.part.order - b.part.order || a.order - b.order)
+  const ordered = cards
+    .toSorted((a, b) => a.part.order - b.part.order || a.order - b.order)
+    .map((card) => (skills[card.id] ? { ...card, skills: skills[card.id]! } : card))
   const described = (card: LessonCard) => ({ ...card, objectives: objectives[card.id] ?? [] })
   const hasCore = cards.some(({ isFurther }) => isFurther)
   const hasChoices = hasCore || cards.some(({ testsOut }) => testsOut)
@@ -54,6 +64,7 @@ export function listAwards(title: string, cards: readonly LessonCard[], objectiv
         course,
         title: course || (path === 'core' ? 'The course' : WHOLE_COURSE),
         skills: skillsOfCourse(its.map(described)),
+        summary: summariseLessons(its.map(described)),
         ...(hasChoices && { covers: { path, minutes: minutesOf(its), testedOut: [] } }),
         cards: its,
         skippable: core.filter(({ testsOut, part }) => !testsOut && tested.includes(part.id)),
@@ -91,7 +102,9 @@ export function afterTestingOut(award: Award, passes: readonly Pick<Work, 'id' |
   if (skipped.length === 0) return award
   const cards = award.cards.filter((card) => !skipped.includes(card))
   const testedOut = [...new Set(skipped.map(({ part }) => part.title))]
-  return { ...award, cards, covers: { ...award.covers!, minutes: minutesOf(cards), testedOut } }
+  const named = listNamedSkills(cards)
+  const skills = named.length > 0 ? named : award.summary!
+  return { ...award, cards, skills, covers: { ...award.covers!, minutes: minutesOf(cards), testedOut } }
 }
 
 /** [A18] The learner's own certificate. It is of an earlier edition if they finished the course before it grew. */
@@ -138,7 +151,7 @@ export const formatLocalDay = (ms: number): string =>
 export function buildEvidence(
   { kind, course, title, skills, covers, cards }: Award,
   byLesson: ByLesson,
-  { name, site }: Pick<Evidence, 'name' | 'site'>,
+  { name, site, incidents }: Pick<Evidence, 'name' | 'site' | 'incidents'>,
   { versions, now }: Pick<LabPorts, 'versions' | 'now'>,
 ): Evidence {
   return withFingerprint({
@@ -151,6 +164,7 @@ export function buildEvidence(
     title,
     skills,
     ...(covers && { covers }),
+    ...(kind === 'course' && incidents && { incidents }),
     site,
     versions: { faultline: versions?.faultline ?? '', course: versions?.course ?? '' },
     lessons: cards.map((card) => ({

@@ -69,16 +69,18 @@ function differenceFrom(award: Award, evidence: Evidence, isSameVersion: boolean
   const ids = lessons.map(({ id }) => id)
   const missing = award.cards.filter(({ id }) => !ids.includes(id))
   if (missing.length > 0)
-    return `It has no work for ${plural(missing.length, 'lesson')} of this course, such as “${missing[0]!.title}”.`
-  if (ids.length > award.cards.length) return 'It counts lessons that are not part of this certificate.'
+    return `The certificate has no work for ${plural(missing.length, 'lesson')} of this course, such as “${missing[0]!.title}”.`
+  if (ids.length > award.cards.length) return 'The certificate lists lessons that do not count towards it.'
   const namesOf = ({ id }: { id: string }): readonly Names[] => history.get(id) ?? []
   const named = award.cards.flatMap(namesOf)
   const titles = [award.title, ...(award.kind === 'exam' ? named.map((one) => examTitle(course, one.title)) : [])]
   if (!titles.includes(title) || course !== award.course) return `This course calls the certificate “${award.title}”.`
-  const isSame = JSON.stringify(skills.toSorted()) === JSON.stringify(award.skills.toSorted())
+  const isSame = [award.skills, award.summary].some(
+    (own) => JSON.stringify(skills.toSorted()) === JSON.stringify(own?.toSorted()),
+  )
   const wasTaught = (skill: string): boolean =>
-    named.some(({ objectives, part }) => [...objectives, part].includes(skill))
-  if (!isSame && !(named.length > 0 && skills.every(wasTaught))) return 'Its skills differ from this course’s.'
+    award.skills.includes(skill) || named.some(({ objectives, part }) => [...objectives, part].includes(skill))
+  if (!isSame && !(named.length > 0 && skills.every(wasTaught))) return 'The listed skills are not this course’s.'
   // [A23] These titles are printed, so they must not say anything else.
   const misnamed = award.cards.find((card) =>
     lessons.some(
@@ -88,7 +90,7 @@ function differenceFrom(award: Award, evidence: Evidence, isSameVersion: boolean
         ![card, ...namesOf(card)].some((one) => one.title === work.title),
     ),
   )
-  if (misnamed) return `It has another title for the lesson “${misnamed.title}”.`
+  if (misnamed) return `The certificate has a different title for the lesson “${misnamed.title}”.`
   if (covers === undefined) return ''
   const testedOut = award.covers?.testedOut ?? []
   const isTitleOf = (part: string | undefined, claimed: string): boolean =>
@@ -99,7 +101,7 @@ function differenceFrom(award: Award, evidence: Evidence, isSameVersion: boolean
     covers.testedOut.length !== testedOut.length ||
     !covers.testedOut.every((one, i) => isTitleOf(testedOut[i], one))
   )
-    return 'It is wrong about the parts that its holder has tested out of.'
+    return 'The certificate misstates which parts its holder skipped by passing a test.'
   const [less, more] = [covers.minutes, award.covers.minutes].sort((a, b) => a - b) as [number, number]
-  return more <= less * (isSameVersion ? 1 : REVISED) ? '' : 'Its hours differ from this course’s estimate.'
+  return more <= less * (isSameVersion ? 1 : REVISED) ? '' : 'The stated hours differ from the course’s estimate.'
 }

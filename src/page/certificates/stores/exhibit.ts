@@ -122,7 +122,7 @@ function sittingIn(work: Work, record: SittingRecord | undefined, editions: Less
     return flawed(
       isNamed,
       isNamed
-        ? 'The sitting does not match the tasks that its seed draws.'
+        ? 'The sitting’s tasks are not the ones that its seed generates, so the file may have been edited.'
         : 'The sitting was taken under another edition of this lesson, which this site does not have.',
     )
   const { lesson, plan } = drawn

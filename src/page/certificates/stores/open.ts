@@ -4,6 +4,7 @@ import type { LessonProgress } from '../../shared/stores/ports.ts'
 import { listAwards, buildEvidence, toWorkEvidence, type Award } from './awards.ts'
 import { loadExhibit } from './exhibit.ts'
 import { openVerification, type Verification } from './verification.ts'
+import { countIncidents } from '../../incidents/stores/log.ts'
 import type { LabPorts } from '../../lab/stores/ports.ts'
 import type { AppStores } from '../../shared/stores/app-stores.ts'
 
@@ -36,10 +37,11 @@ export async function openCertificates(course: Course, { verifier, ...others }: 
   if (verifier === undefined) throw new Error('This page has no certificates.')
   const ports = { ...others, verifier }
   const cards = ports.school?.course?.ofSite ?? course.cards
-  const awards = listAwards(course.title ?? '', cards, (await course.loadGlossary?.())?.objectives ?? {})
+  const awards = listAwards(course.title ?? '', cards, (await course.loadGlossary?.()) ?? {})
   return {
     awards,
-    evidenceOf: (award, byLesson, holder) => buildEvidence(award, byLesson, holder, ports),
+    evidenceOf: (award, byLesson, holder) =>
+      buildEvidence(award, byLesson, { ...holder, incidents: countIncidents(ports.activity) }, ports),
     async changedSince(award, byLesson) {
       const exhibits = await Promise.all(
         award.cards.map((card) => loadExhibit(toWorkEvidence(card, byLesson[card.id]!), ports)),

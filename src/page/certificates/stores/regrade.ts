@@ -70,7 +70,7 @@ async function regradeOnce(
   } catch (error) {
     return {
       outcome: 'unrepeated',
-      reason: `It could not be run here: ${getErrorMessage(error).slice(0, 500)}`,
+      reason: `The work could not be run here: ${getErrorMessage(error).slice(0, 500)}`,
       lines: [],
     }
   }
@@ -82,7 +82,7 @@ async function regradeOnce(
   if (passed && points === work.points && pointsMax === work.pointsMax) {
     if (isInherited)
       return { outcome: 'confirmed', reason: `${reason} The work was done before this lesson was split off.`, lines }
-    const how = isCurrent ? 'passes its current edition too' : 'was graded by the edition that it was done on'
+    const how = isCurrent ? 'passes its current edition too' : 'was graded with its original edition'
     const note = isCurrent && match !== 'missing' ? '' : ` The lesson has changed since, and the work ${how}.`
     return { outcome: 'confirmed', reason: `${reason}${note}`, lines }
   }
@@ -103,9 +103,9 @@ async function check({ lesson, files }: LessonExhibit, ports: ChecksPorts, onPro
   await store.getState().run()
   const { status, verdict, failure } = store.getState()
   if (status === 'blocked')
-    return { passed: false, points: 0, pointsMax: lesson.points, reason: 'Its files do not define a lab.', lines: [] }
+    return { passed: false, points: 0, pointsMax: lesson.points, reason: 'The files do not define a lab.', lines: [] }
   if (status !== 'done' || verdict === null) throw new Error(failure?.detail)
-  if (filterUndecided(verdict.results).length > 0) throw new Error('the lab could not decide one of its checks.')
+  if (filterUndecided(verdict.results).length > 0) throw new Error('one of the checks gave no result.')
   const lines = summariseChecks(verdict.results).map(({ title, hidden, outcome, shown }) => ({
     title: hidden ? 'A hidden check' : title,
     passed: outcome === 'passed',

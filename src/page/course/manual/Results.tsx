@@ -32,8 +32,8 @@ function search(texts: ReturnType<typeof searchTexts>, query: string) {
     if (hits.length > 0) return { hits, summary: `${count} for “${words}”` }
   }
   const hits = findClosest(texts, query)
-  if (hits.length > 0) return { hits, summary: `No section has every word of “${query}”. These come closest.` }
-  return { hits: [], summary: `No results for “${query}”. Try fewer words, or other ones.` }
+  if (hits.length > 0) return { hits, summary: `No section has every word of “${query}”. Closest matches:` }
+  return { hits: [], summary: `No results for “${query}”. Try fewer or different words.` }
 }
 
 /** [K39] Under an explanation, near misses would only distract. */

@@ -1,5 +1,4 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { IsAsked, Plan } from './history.ts'
 import type { AppStores } from '../../shared/stores/app-stores.ts'
 import { readStudyDays, toLocalDay } from '../../shared/stores/progress/study-days.ts'
 import type { Ns } from '../../../lib/time.ts'
@@ -15,15 +14,13 @@ export interface UnfinishedState {
   sittings: readonly UnfinishedSitting[]
   /** The ids of the lessons whose defence has begun and not ended. */
   defences: readonly string[]
-  /** Today's review; null until it has been planned. */
-  review: Plan | 'failed' | null
-  /** Reads everything again, and never rejects. It plans the review only if it is given `isAsked`. */
-  refresh(this: void, isAsked?: IsAsked): Promise<void>
+  /** Reads everything again, and never rejects. `also` does the same for what a higher area finds due. */
+  refresh(this: void, also?: () => Promise<void>): Promise<void>
   /**
    * Refreshes now, every minute and after a new result, and reads the sittings' clocks every second. Returns a function
    * that stops.
    */
-  watch(this: void, isAsked?: IsAsked): () => void
+  watch(this: void, also?: () => Promise<void>): () => void
 }
 
 export interface WorkFinder {
@@ -33,10 +30,9 @@ export interface WorkFinder {
   findSittings(): Promise<() => UnfinishedSitting[]>
 }
 
-/** Both are loaded when first used. */
 export interface UnfinishedApp extends AppStores {
+  /** Loaded when first used. */
   workFinder(): Promise<WorkFinder>
-  dailyReview?(): Promise<{ plan(isAsked: IsAsked): Promise<Plan> }>
 }
 
 type UnfinishedStore = StoreApi<UnfinishedState>
@@ -54,7 +50,6 @@ export type Standing =
 export type UnfinishedSitting = Standing & { lessonId: string; isDaily: boolean }
 
 const [SECOND, MINUTE] = [1000, 60_000]
-const NO_REVIEW: Plan = { today: [], more: [], postponed: 0, done: 0, next: null }
 
 /** [U114] Whatever the learner has left unfinished, or is due to do. */
 export const unfinishedOf = (app: UnfinishedApp): UnfinishedStore => app.storeOf(createUnfinished)
@@ -79,18 +74,13 @@ function createUnfinished(app: UnfinishedApp, ports: BasePorts): UnfinishedStore
     if (show({ sittings: read() })) readSittings = read
   }
 
-  /** Without results there is nothing to plan, and no need to download the reviews. */
-  const planReview = async (isAsked: IsAsked): Promise<Plan> =>
-    (hasResults() && (await (await app.dailyReview?.())?.plan(isAsked))) || NO_REVIEW
-
   return createStore<UnfinishedState>((set, get) => ({
     isLoaded: false,
     today: toLocalDay(ports.now()),
     lessons: [],
     sittings: [],
     defences: [],
-    review: null,
-    async refresh(isAsked) {
+    async refresh(also) {
       const round = ++rounds
       const show = (found: Partial<UnfinishedState>): boolean => {
         if (round === rounds) set(found)
@@ -104,20 +94,16 @@ function createUnfinished(app: UnfinishedApp, ports: BasePorts): UnfinishedStore
         findWork(show)
           .catch(() => {})
           .then(() => show({ isLoaded: true })),
-        isAsked &&
-          planReview(isAsked).then(
-            (review) => show({ review }),
-            () => show({ review: 'failed' }),
-          ),
+        also?.(),
       ])
     },
-    watch(isAsked) {
+    watch(also) {
       let last = { minute: NaN, byLesson: {} }
       let cancel = (): void => {}
       const tick = (): void => {
         // Midnight begins a minute too, in every time zone.
         const now = { minute: Math.floor(ports.now() / MINUTE), byLesson: app.progress.getState().byLesson }
-        if (now.minute !== last.minute || now.byLesson !== last.byLesson) void get().refresh(isAsked)
+        if (now.minute !== last.minute || now.byLesson !== last.byLesson) void get().refresh(also)
         else if (get().sittings.length > 0) set({ sittings: readSittings() })
         last = now
         cancel = ports.timers.after(SECOND, tick)

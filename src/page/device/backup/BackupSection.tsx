@@ -9,7 +9,7 @@ import type { BackupApp } from './stores/reminder.ts'
 import styles from './Backup.module.css'
 
 const REFUSED =
-  'The browser did not agree. Chrome and Edge agree once you have installed the site or use it often; Firefox asks you.'
+  'The browser denied persistent storage. Chrome and Edge allow it once you have installed the site or use it often; Firefox asks you.'
 
 /** [K17] Says how safe the learner's work is, and downloads or restores a backup. */
 export function BackupSection() {
@@ -28,7 +28,7 @@ export function BackupSection() {
     }
     if (input.current !== null) input.current.value = ''
   }
-  const ask = async () => say([(await reminder?.askToKeep()) ? 'The browser has agreed.' : REFUSED])
+  const ask = async () => say([(await reminder?.askToKeep()) ? 'The browser will keep your work.' : REFUSED])
   return (
     <section aria-labelledby="backup">
       <h2 id="backup">Back up your work</h2>
@@ -39,7 +39,7 @@ export function BackupSection() {
             ? 'Your work is stored only in this browser. '
             : 'Your learning platform stores your results, and as many of your files as will fit. ' +
               'Projects and sittings are stored only in this browser. '}
-        A backup holds all of it, and lets you move it to another browser. Restoring one never overwrites your work.
+        A backup has all your work, and can move it to another browser. Restoring one never overwrites your work.
       </p>
       <p className={styles.actions}>
         <Button onPress={() => void download().then((problem) => say([problem || 'Your backup is downloading.']))}>
@@ -67,7 +67,7 @@ export function BackupSection() {
           {lastBackupText(reminder)} {reminder.storage.title} {reminder.storage.text}{' '}
           {reminder.storage.risk === 'best-effort' && isSecureContext && (
             <button type="button" className={styles.link} onClick={() => void ask()}>
-              Ask the browser to keep it
+              Ask the browser to keep your work
             </button>
           )}
         </p>

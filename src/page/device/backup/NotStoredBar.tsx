@@ -15,7 +15,7 @@ export function NotStoredBar() {
     <TopBar
       label="Storage"
       title="Your progress is not stored: the browser’s storage is full or blocked."
-      text="It is stored once there is room, if this tab is still open."
+      text="Keep this tab open: it saves once storage is available."
     >
       <Link href="/progress">Back up your work</Link>
     </TopBar>

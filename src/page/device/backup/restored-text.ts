@@ -12,7 +12,7 @@ function listed(items: readonly string[], separator = ', '): string {
 /** Quoted, because some titles contain commas. */
 const quoted = (names: readonly string[]): string => listed(names.map((name) => `“${name}”`))
 
-const CLOCK = 'Time since the backup counts as if you had closed the tab.'
+const CLOCK = 'Its timer treats the time since the backup as if you had closed the tab.'
 const SITTINGS: Record<SittingOutcome, (title: string) => string> = {
   finished: (title) => `Restored your finished sitting of ${title}.`,
   running: (title) => `Restored your unfinished sitting of ${title}. ${CLOCK}`,
@@ -35,21 +35,26 @@ export function restoredText(restored: RestoreResult, cards: readonly LessonCard
   const sentences = [
     problem !== '' && `Some of the backup could not be restored. ${problem}`,
     damaged.length > 0 && `Skipped damaged parts of the file: ${listed(damaged, '; ')}.`,
-    results > 0 && `Loaded the results of ${plural(results, 'lesson')}, and kept any better ones in this browser.`,
+    results > 0 &&
+      `Loaded the results of ${plural(results, 'lesson')}, except where this browser already had a better result.`,
     files.length > 0 && `Restored your files for ${lessons(files)}.`,
     inVersions.length > 0 &&
-      `Kept this browser’s files for ${lessons(inVersions)}. The backup’s are among each lesson’s versions.`,
+      `Kept this browser’s files for ${lessons(inVersions)}. To get the backup’s files, choose “Compare with an earlier version…” in the lesson.`,
     skipped.length > 0 &&
       `Skipped the files for ${lessons(skipped)}, which you have changed in this browser. ` +
-        'To use the backup’s, reset all the lesson’s files, then restore again.',
-    restored.versions.length > 0 && `Restored the checked versions of ${plural(restored.versions.length, 'lesson')}.`,
+        'To use the backup’s files, reset all the lesson’s files, then restore again.',
+    restored.versions.length > 0 &&
+      `Added earlier versions of your files to the history of ${plural(restored.versions.length, 'lesson')}. They do not replace your current files.`,
     projects.length > 0 && `Restored ${plural(projects.length, 'project')}: ${quoted(projects)}.`,
     copies.length > 0 &&
       'Where a project differs from the one in this browser, you now have both. ' +
-        `The backup’s version is ${quoted(copies)}.`,
+        `The backup’s version was added as ${quoted(copies)}.`,
     ...restored.sittings.map(({ name, outcome }) => SITTINGS[outcome](lessons([name]))),
-    incidents > 0 && `Restored ${plural(incidents, 'incident')} of the day.`,
-    restored.studyDays > 0 && `Restored ${plural(restored.studyDays, 'day')} of study.`,
+    incidents > 0 && `Restored your results for ${plural(incidents, 'incident')} of the day.`,
+    restored.postMortems > 0 && `Restored ${plural(restored.postMortems, 'post-mortem')}.`,
+    restored.openIncident === 'restored' && 'Restored your open incident.',
+    restored.openIncident === 'kept' && 'Skipped the open incident: this browser has one of its own.',
+    restored.studyDays > 0 && `Restored ${plural(restored.studyDays, 'day')} of study history.`,
     restored.puzzles > 0 && `Restored ${plural(restored.puzzles, 'solved puzzle')}.`,
     answers.length > 0 && `Restored your answers in ${plural(answers.length, 'lesson')}.`,
     keptAnswers.length > 0 &&

@@ -45,7 +45,7 @@ export function useDownloadBackup(): () => Promise<string> {
       if (file.size > MAX_BACKUP_MB * 1e6)
         return (
           `The backup is over ${MAX_BACKUP_MB} MB, too large to restore. ` +
-          'Download your largest projects and delete them, then make another.'
+          'Download your largest projects and delete them, then back up again.'
         )
       if (problem === '') (await reminder())?.getState().noteBackup(now.getTime())
       return problem
@@ -59,5 +59,5 @@ export function useDownloadBackup(): () => Promise<string> {
 export function lastBackupText({ backedUp, minutes }: ReminderState): string {
   if (backedUp === 0) return 'No backup has been made in this browser.'
   const when = new Date(backedUp).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
-  return `Last backup: ${when}.${minutes === 0 ? '' : ` You have worked for about ${plural(minutes, 'minute')} since.`}`
+  return `Last backup: ${when}.${minutes === 0 ? '' : ` You have worked for about ${plural(minutes, 'minute')} since then.`}`
 }

@@ -5,7 +5,7 @@ import { useAppStores } from '../../shared/hooks.tsx'
 import { cancelDownload, download, downloads, removeDownloads, type Overview } from './stores/downloads.ts'
 import { describeStorage, type StorageRisk } from '../../shared/stores/storage/durability.ts'
 import { useTitle } from '../../shared/use-title.ts'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import { groupByPart } from '../../course/lesson-position.ts'
 import { Badge } from '../../design/Badge.tsx'
 import { Button } from '../../design/Button.tsx'
@@ -21,7 +21,7 @@ export default function OfflinePage() {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Download for offline use</h1>
         <p>
           Once a part is downloaded, you can read, run, check and debug its lessons without a network. The parts share
@@ -37,7 +37,7 @@ export default function OfflinePage() {
 function Downloads() {
   const parts = groupByPart(useAppStores().cards)
   const overview = useOverview()
-  if (overview === null) return <p>Looking at what this browser has stored…</p>
+  if (overview === null) return <p>Checking what this browser has downloaded…</p>
   if (overview === 'unknown')
     return (
       <p role="alert" className={styles.note}>
@@ -100,7 +100,7 @@ function Row(props: { title: string; parts: string[]; overview: Overview; isMain
 }
 
 const RISKS: Record<StorageRisk, string> = {
-  persistent: 'The browser has agreed to keep them.',
+  persistent: 'The browser will not delete them.',
   'best-effort': 'The browser may delete them when the disk is nearly full.',
   inactivity: 'The browser may delete them after seven days without a visit.',
   frame: 'The browser may delete them when you quit it.',

@@ -2,7 +2,7 @@ import type { Outcome } from './stores/downloads.ts'
 
 export const megabytesText = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
 
-const KEPT = 'The files that have arrived are kept.'
+const KEPT = 'The files downloaded so far are kept.'
 
 const OUTCOMES: Record<Exclude<Outcome['kind'], 'wrong-file'>, string> = {
   done: 'The download is complete.',
@@ -25,6 +25,6 @@ export function whyNotOffline(): string | null {
   if (!isSecureContext) return 'Browsers let a site work offline only if its address begins with https.'
   if (!('serviceWorker' in navigator))
     return 'This browser does not let the site work offline, perhaps because this is a private window.'
-  if (location.search !== '') return 'This page was opened by another program or site, and needs it in order to work.'
-  return import.meta.env.PROD ? null : 'Only a built site works offline.'
+  if (location.search !== '') return 'This page cannot work offline: it depends on the program or site that opened it.'
+  return import.meta.env.PROD ? null : 'The development server does not support offline use.'
 }

@@ -1,7 +1,6 @@
 import { ServerOff } from 'lucide-react'
 import { useAppStores } from '../../shared/hooks.tsx'
 import { InlineCode } from '../../design/InlineCode.tsx'
-import { Button } from '../../design/Button.tsx'
 import { Message } from '../../shared/Message.tsx'
 import { Opened } from '../../workbench/Opened.tsx'
 import type { HostApp } from './stores/hosted-lab.ts'
@@ -11,8 +10,8 @@ export function HostLoader() {
   const { host, openHosted } = useAppStores<HostApp>()
   if (openHosted === null) {
     return (
-      <Message title="This page has no host" icon={<ServerOff />}>
-        <p>Start one, and open the address that it prints:</p>
+      <Message title="This page is not connected to a lab host" icon={<ServerOff />}>
+        <p>Start a host with this command, and open the address that it prints:</p>
         <p>
           <code>npx faultline host FOLDER</code>
         </p>
@@ -24,15 +23,7 @@ export function HostLoader() {
       title={host ?? ''}
       open={openHosted}
       failed={(error, again) => (
-        <Message
-          title="The host’s lab cannot be shown"
-          icon={<ServerOff />}
-          action={
-            <Button variant="primary" onPress={again}>
-              Try again
-            </Button>
-          }
-        >
+        <Message title="The host’s lab cannot be shown" icon={<ServerOff />} onRetry={again}>
           <InlineCode text={error.message} />
         </Message>
       )}

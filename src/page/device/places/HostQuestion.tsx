@@ -26,11 +26,11 @@ export function HostQuestion({ address }: { address: string }) {
       }
     >
       <p>
-        The link to this page names a program on your computer. It would receive the files of every lab that you run or
-        check.
+        This link connects the page to a program on your computer, which would receive the files of every lab that you
+        run or check.
       </p>
       <p>
-        Say yes only if you started it yourself, for example with <code>npx faultline host</code>.
+        Allow this only if you started the program yourself, for example with <code>npx faultline host</code>.
       </p>
     </Message>
   )

@@ -22,7 +22,7 @@ export function OwnComputer({
   if (host !== null)
     return (
       <p className={styles.own}>
-        This page was opened with the program at {host}. When it stops, so do its labs; your edits are kept.
+        This page is connected to the program at {host}. If that program stops, its labs stop too. Your edits are kept.
       </p>
     )
   return (
@@ -45,8 +45,7 @@ export function OwnComputer({
         />
       </label>
       <p role="alert">
-        {isWrong &&
-          'This is not the address of such a program on this computer. It contains ws://localhost:… and a token.'}
+        {isWrong && 'Paste the whole address that the command prints. It must contain ws://localhost:… and a token.'}
       </p>
       <p>
         You can also take the project with you and start it with Docker: <code>docker compose up --build</code>{' '}

@@ -58,17 +58,17 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
         <Option {...option} kind="local" title="In this page">
           {failure?.isBrowser === true ? (
             <>
-              This browser does not support it. <InlineCode text={failure.detail} />
+              This browser cannot run labs in the page. <InlineCode text={failure.detail} />
             </>
           ) : (
             `Needs nothing: no network, no account, no installation. Your code ${(school ?? platform) ? 'runs' : 'stays'} in this tab.`
           )}
         </Option>
         <Option {...option} kind="webcontainer" title="In a WebContainer">
-          Not yet tried on the real service. Node.js in your browser, provided by StackBlitz under the terms of
+          Not yet tested against the real service. Node.js in your browser, provided by StackBlitz under the terms of
           stackblitz.com. It needs a network, and copies at least 75 MB at each start. A published site is likely to
           need an API key, and commercial use needs a licence.
-          {lesson.runtime === 'webcontainer' && ' This lesson asks for it.'}
+          {lesson.runtime === 'webcontainer' && ' The lesson asks for this option.'}
         </Option>
         <Option {...option} kind="host" title="On your computer">
           Real ports for curl, your browser and other tools. It needs Node.js 26 or later and a copy of Faultline.

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { useAppStores } from '../../shared/hooks.tsx'
 import type { SelfTest, SelfTestApp } from './stores/self-test.ts'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import { Button, NOT_LOADED } from '../../design/index.ts'
 import { useTitle } from '../../shared/use-title.ts'
 import { Report } from './Report.tsx'
@@ -21,7 +21,7 @@ export default function SelfTestPage() {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Self-test</h1>
         <p>
           Finds out whether labs work in this browser and on this site, and what to do if they don’t. It downloads about
@@ -55,11 +55,11 @@ function Results({ test }: { test: SelfTest }) {
             terms of stackblitz.com. A published site is likely to need an API key, and commercial use needs a licence.
           </p>
           <p>
-            Faultline’s authors have not tried the real service, only an imitation of it. Your report shows which of
-            their assumptions hold. The last steps take about 1&nbsp;GB of memory.
+            Faultline’s authors have tested only against a mock of this service. Your report shows which of their
+            assumptions hold. The last steps take about 1&nbsp;GB of memory.
           </p>
           {containerPage === null && <p>Available once the first test has finished.</p>}
-          {containerPage === 'none' && <p>It cannot run here: see “Cross-origin isolation”.</p>}
+          {containerPage === 'none' && <p>This test cannot run here: see “Cross-origin isolation”.</p>}
           {containerPage === 'isolated' && (
             <a href={`isolated.html${location.search}#/self-test`}>Repeat the self-test on the isolated page</a>
           )}

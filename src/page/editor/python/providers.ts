@@ -18,7 +18,7 @@ export interface ModelLocator {
   addressOf(model: monaco.editor.ITextModel): string
   /** Returns the model for an address, and creates it if necessary. */
   modelAt(address: string): Promise<monaco.editor.ITextModel | null>
-  importableIn(model: monaco.editor.ITextModel): Importable[]
+  importableIn(model: monaco.editor.ITextModel): Promise<Importable[]>
   diagnosticsOf(model: monaco.editor.ITextModel): readonly Diagnostic[]
 }
 
@@ -31,7 +31,7 @@ const QUOTES = ['"', "'"]
 
 /** Lets Monaco query Pyright for completions, hovers and definitions. */
 export function registerProviders(
-  { ask }: Connection,
+  ask: Connection['ask'],
   { addressOf, modelAt, importableIn }: ModelLocator,
 ): monaco.IDisposable[] {
   const at = (model: monaco.editor.ITextModel, position: monaco.IPosition) => ({
@@ -50,22 +50,26 @@ export function registerProviders(
         const { lineNumber, column } = position
         const insert = new monaco.Range(lineNumber, startColumn, lineNumber, column)
         const range = { insert, replace: insert.setEndPosition(lineNumber, Math.max(column, endColumn)) }
+        // [Y32] Monaco waits while Pyright starts, and then filters the list by what was typed meanwhile.
         const found = await ask<CompletionList>('textDocument/completion', at(model, position), token)
+        // In a comment or a string, Pyright has no list at all.
+        if (found === null) return null
+        const importable = await importableIn(model)
+        if (token.isCancellationRequested) return null
         // Pyright marks its list as incomplete, which would mean a new request on every keystroke. The list is valid
         // for the whole word, so let Monaco filter it.
         const before = model.getLineContent(lineNumber).slice(0, column - 1)
         const inFile = extractIdentifiers(model.getValue())
         // [U53] After a closing quote Pyright offers every name, and Enter would take the first.
-        const items = (found?.items ?? []).filter(
+        const items = found.items.filter(
           ({ label }) => !QUOTES.includes(triggerCharacter) || QUOTES.includes(label[0]!),
         )
         const own = items.map((item) =>
           suggestionOf({ ...item, sortText: likelySortKey(before, item.label, inFile) ?? item.sortText }, range),
         )
-        // In a comment or a string, Pyright has no list at all.
-        const isFree = !/\.\w*$|^\s*(from|import|def|class|async def)\s+[\w., ]*$/.test(before) && found !== null
+        const isFree = !/\.\w*$|^\s*(from|import|def|class|async def)\s+[\w., ]*$/.test(before)
         const letter = before[startColumn - 1]
-        const imports = isFree && letter ? importsFor(letter, model.getValue(), importableIn(model), items, range) : []
+        const imports = isFree && letter ? importsFor(letter, model.getValue(), importable, items, range) : []
         return { suggestions: [...own, ...imports] }
       },
       async resolveCompletionItem(item, token) {

@@ -8,14 +8,14 @@ import { PYTHON_SELECTORS, toMonacoLocations, WORKSPACE_SELECTOR, type ModelLoca
 import { suggestQuickFixes } from './quick-fixes.ts'
 import { uriToPath } from './sync-files.ts'
 
-const NOT_OWN = 'Only names that your own files define can be renamed.'
+const NOT_OWN = 'You can rename only names that are defined in your own files.'
 const KEYWORDS =
   `False None True and as assert async await break class continue def del elif else except finally for from
   global if import in is lambda nonlocal not or pass raise return try while with yield`.split(/\s+/)
 const isName = (name: string): boolean => /^[\p{XID_Start}_]\p{XID_Continue}*$/u.test(name) && !KEYWORDS.includes(name)
 
 /** [U54] [U55] Lets Monaco offer quick fixes, find references and rename, across the project's files. */
-export function registerRefactoring({ ask }: Connection, places: ModelLocator): monaco.IDisposable[] {
+export function registerRefactoring(ask: Connection['ask'], places: ModelLocator): monaco.IDisposable[] {
   const { addressOf, modelAt } = places
   const at = (model: monaco.editor.ITextModel, position: monaco.IPosition) => ({
     textDocument: { uri: addressOf(model) },
@@ -31,10 +31,10 @@ export function registerRefactoring({ ask }: Connection, places: ModelLocator): 
           .diagnosticsOf(model)
           .filter(({ range }) => range.start.line < endLineNumber && range.end.line >= startLineNumber - 1)
         const fixes = await Promise.all(
-          here.map((diagnostic) =>
+          here.map(async (diagnostic) =>
             suggestQuickFixes(diagnostic, {
               text: model.getValue(),
-              importable: places.importableIn(model),
+              importable: await places.importableIn(model),
               async namesAt(position) {
                 const found = await ask<CompletionList>('textDocument/completion', { textDocument, position }, token)
                 return found?.items.map(({ label }) => label) ?? []

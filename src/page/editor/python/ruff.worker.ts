@@ -1,8 +1,9 @@
+import { collectGarbage } from '../../../lib/collect-garbage.ts'
 import { offerToPage } from '../../shared/worker-calls.ts'
 import { editorFiles, type EditorFolder } from './editor-files.ts'
 import { configureRuff, type Ruff } from './ruff-rules.ts'
 
-let loading: Promise<ReturnType<typeof configureRuff>> | null = null
+let loaded: ReturnType<typeof configureRuff>
 
 async function load(folder: EditorFolder): Promise<ReturnType<typeof configureRuff>> {
   const [ruff, [code]] = await Promise.all([
@@ -15,8 +16,14 @@ async function load(folder: EditorFolder): Promise<ReturnType<typeof configureRu
 
 /** Runs Ruff in a worker, for formatting and for problems that Pyright does not find. */
 const functions = {
-  faultsIn: async (folder: EditorFolder, text: string) => (await (loading ??= load(folder))).faultsIn(text),
-  formatted: async (folder: EditorFolder, text: string) => (await (loading ??= load(folder))).formatted(text),
+  /** Must have ended before another function is called. */
+  async load(folder: EditorFolder) {
+    loaded = await load(folder)
+    // The download leaves several copies of the program.
+    collectGarbage()
+  },
+  faultsIn: (text: string) => loaded.faultsIn(text),
+  formatted: (text: string) => loaded.formatted(text),
 }
 export type RuffFunctions = typeof functions
 

@@ -11,13 +11,15 @@ import type { LibraryText } from './pyright.ts'
 import type { FromServer, ToServer } from './server.worker.ts'
 import { buildPyrightConfig, importRoots, PROJECT } from './settings.ts'
 
+/** How long (ms) after its last findings Pyright counts as having read the libraries. */
+const SETTLED_MS = 1000
+
 export interface Session {
   connection: Connection
   /** Reads a library's file, by Pyright's path for it. */
   read(path: string): Promise<LibraryText | null>
   /** Lists what a file of the workspace can import, its own service's names first. */
   importableIn(path: string): Importable[]
-  close(): void
 }
 
 /** Starts Pyright with the workspace's files, and keeps them up to date. `signal` ends it, even while it loads. */
@@ -30,7 +32,10 @@ export async function openSession(
   const folder = await editorFolder()
   signal.throwIfAborted()
   const worker = new Worker(new URL('./server.worker.ts', import.meta.url), { type: 'module', name: 'pyright' })
-  signal.addEventListener('abort', () => worker.terminate())
+  signal.addEventListener('abort', () => {
+    worker.terminate()
+    void new Worker(new URL('./release-memory.worker.ts', import.meta.url), { type: 'module', name: 'release memory' })
+  })
   const post = (message: ToServer, ...ports: MessagePort[]) => worker.postMessage(message, ports)
   const { port1, port2 } = new MessageChannel()
   const started = new Promise<Importable[]>((resolve, reject) => {
@@ -43,18 +48,25 @@ export async function openSession(
   )
   files[`${PROJECT}/pyrightconfig.json`] = buildPyrightConfig(importRoots(lab))
   post({ kind: 'start', port: port2, folder, files, added: Object.values(lab?.packages ?? {}) }, port2)
+  // Reading the libraries leaves as much garbage as Pyright needs memory. Collecting it is too slow to be repeated.
+  const collectSoon = onceAfterPause(SETTLED_MS, () => post({ kind: 'collect' }))
   const server = createMessageConnection(new BrowserMessageReader(port1), new BrowserMessageWriter(port1))
   const connection = connect(server, initialize.answer, (method, params) => {
-    if (method === 'textDocument/publishDiagnostics') published(params as PublishedDiagnostics)
+    if (method !== 'textDocument/publishDiagnostics') return
+    published(params as PublishedDiagnostics)
+    collectSoon()
   })
+  signal.addEventListener('abort', connection.close)
   try {
     await started
     await initialize.with(connection)
+    signal.throwIfAborted()
   } catch (error) {
     worker.terminate()
     throw error
   }
   const unfollow = followWorkspace(workspace, connection, (changes) => post({ kind: 'write', changes }))
+  signal.addEventListener('abort', unfollow)
   const ofLibraries = await started
   return {
     connection,
@@ -68,10 +80,19 @@ export async function openSession(
         }
         post({ kind: 'read', path, reply }, reply)
       }),
-    close() {
-      unfollow()
-      connection.close()
-    },
+  }
+}
+
+/** Returns a function whose calls postpone `action`, which happens only once. */
+function onceAfterPause(ms: number, action: () => void): () => void {
+  let timer: number | null = 0
+  return () => {
+    if (timer === null) return
+    clearTimeout(timer)
+    timer = window.setTimeout(() => {
+      timer = null
+      action()
+    }, ms)
   }
 }
 

@@ -36,7 +36,6 @@ export function buildPyrightConfig(roots: readonly ImportRoot[]): string {
     venv: 'env',
     typeCheckingMode: 'off',
     ...Object.fromEntries(FAILS.map((rule) => [rule, 'error'])),
-    reportPossiblyUnbound: 'warning',
     // Many tutorials write `def read(q: str = None)`.
     strictParameterNoneValue: false,
     executionEnvironments: roots.map(({ root, extraPaths }) => ({ root: root === '' ? '.' : root, extraPaths })),

@@ -7,6 +7,8 @@ import { PROJECT } from './settings.ts'
 
 type Workspace = LessonStores['workspace']
 
+export const isPython = (path: string): boolean => /\.pyi?$/.test(path)
+
 export const pathToUri = (path: string): string => `file://${encodeURI(`${PROJECT}/${path}`)}`
 /** Converts an address to a path of the workspace; null for a library's file. */
 export function uriToPath(address: string): string | null {
@@ -18,7 +20,7 @@ export function uriToPath(address: string): string | null {
 export const collectPythonSources = (workspace: Workspace): Record<string, string> =>
   Object.fromEntries(
     Object.entries(selectTextFiles(workspace.getState().files))
-      .filter(([path]) => /\.pyi?$/.test(path))
+      .filter(([path]) => isPython(path))
       .map(([path, text]) => [path, withoutBom(text)]),
   )
 

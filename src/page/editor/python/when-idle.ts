@@ -4,21 +4,21 @@ import { whenIdle } from '../../shared/idle.ts'
 /** The maximum time (ms) to wait while the page is busy. */
 const MAX_BUSY_MS = 5000
 
-/**
- * Runs the work once the sandbox has loaded and no lab is starting and no check is running, because these come first.
- * Returns a function that cancels it.
- */
-export function whenQuiet({ run, checks }: LessonStores, work: () => void): () => void {
+/** Whether the sandbox has loaded, no lab is starting and no check is running. These come first. */
+export function isQuiet({ run, checks }: LessonStores): boolean {
+  const { status, boot } = run.getState()
+  const isLoaded = boot?.phase === 'ready' || !['idle', 'warming', 'starting'].includes(status)
+  return isLoaded && status !== 'starting' && checks.getState().status !== 'running'
+}
+
+/** Runs the work once the page is quiet. Returns a function that cancels it. */
+export function whenQuiet(stores: LessonStores, work: () => void): () => void {
+  const { run, checks } = stores
   let cancel = () => {}
-  const isQuiet = () => {
-    const { status, boot } = run.getState()
-    const isLoaded = boot?.phase === 'ready' || !['idle', 'warming', 'starting'].includes(status)
-    return isLoaded && status !== 'starting' && checks.getState().status !== 'running'
-  }
   const look = () => {
-    if (!isQuiet()) return
+    if (!isQuiet(stores)) return
     stop()
-    cancel = whenIdle(() => (isQuiet() ? work() : watch()), MAX_BUSY_MS)
+    cancel = whenIdle(() => (isQuiet(stores) ? work() : watch()), MAX_BUSY_MS)
   }
   let stop = () => {}
   const watch = () => {
@@ -32,26 +32,5 @@ export function whenQuiet({ run, checks }: LessonStores, work: () => void): () =
   return () => {
     stop()
     cancel()
-  }
-}
-
-/**
- * Starts work that takes seconds to load. If a check begins before `onLoaded` is called, the work is stopped and
- * started again afterwards. That happens only once, so that frequent checks cannot keep it away. `start` and this
- * function both return a function that stops the work.
- */
-export function yieldingToCheck(stores: LessonStores, start: (onLoaded: () => void) => () => void): () => void {
-  const unsubscribe = stores.checks.subscribe(({ status }) => {
-    if (status !== 'running') return
-    unsubscribe()
-    stop()
-    stop = whenQuiet(stores, () => {
-      stop = start(() => {})
-    })
-  })
-  let stop = start(unsubscribe)
-  return () => {
-    unsubscribe()
-    stop()
   }
 }

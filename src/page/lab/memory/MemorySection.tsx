@@ -13,7 +13,7 @@ export function MemorySection() {
       <h2 id="memory">Memory</h2>
       <p role="status">
         {isFrugal
-          ? 'This browser has run out of memory before. Labs therefore use less of it, and may be slower.'
+          ? 'This browser has run out of memory before. Labs now use less memory, and may be slower.'
           : 'Labs use the normal settings again.'}
       </p>
       {isFrugal && (

@@ -298,7 +298,7 @@ const failed = (detail: string): Partial<ChecksState> => ({
   failure: {
     title: isMachineFailure(detail) ? 'Your work could not be checked' : CHECKS_BROKEN,
     detail,
-    help: `${isMachineFailure(detail) ? '' : 'If your service does not start, press Run and read its log first. '}Nothing was counted against you.`,
+    help: `${isMachineFailure(detail) ? '' : 'If your service does not start, press Run and read its log first. '}This does not count against you.`,
   },
 })
 

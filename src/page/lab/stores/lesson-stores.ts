@@ -17,7 +17,7 @@ import type { WorkspaceStore } from './workspace.ts'
  */
 export interface LessonStores {
   /** `link`: somebody else's run or project. `host`: the lab of `faultline host`. `draft`: an author's lesson. */
-  kind: 'lesson' | 'link' | 'sitting' | 'project' | 'folder' | 'host' | 'draft'
+  kind: 'lesson' | 'link' | 'sitting' | 'incident' | 'project' | 'folder' | 'host' | 'draft'
   lesson: Lesson
   workspace: WorkspaceStore
   autosave: Autosave
@@ -95,3 +95,6 @@ export const publishedOf = ({ lesson, published = lesson }: Pick<LessonStores, '
 /** Whether the files are a project of the learner's own, in a folder or in the playground, and not a lesson's. */
 export const isOwnProject = ({ kind }: Pick<LessonStores, 'kind'>): boolean =>
   kind === 'project' || kind === 'folder' || kind === 'draft'
+
+/** Whether edits reach the lab only when the learner deploys them. Such a lab has no checks, and cannot be copied. */
+export const isDeployed = (kind: LessonStores['kind']): boolean => kind === 'sitting' || kind === 'incident'

@@ -1,9 +1,5 @@
-import { getHelpLimit } from '../../../contract/help.ts'
-import type { Lesson } from '../../../contract/lesson.ts'
-import { buildStarterFiles } from '../../../contract/milestones.ts'
 import type { Preparation } from '../../../contract/runtime.ts'
-import { hasFailed } from '../../shared/stores/progress/check-summary.ts'
-import { createChecks, type ChecksControl, type ChecksInputs, type ChecksState } from './checks.ts'
+import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import { computeFileEdits } from '../../shared/stores/files.ts'
 import { followRuns, onChange } from './follow-runs.ts'
@@ -28,12 +24,9 @@ export interface OwnRun<Ports> extends Pick<LessonStores, 'experiments'> {
   checks: ChecksControl
   ui: UiStore
   tryOut: TrialRunner
+  /** Whether the device can spare the time for work that nobody has asked for. */
+  mayRunAhead(): boolean
   dispose(): void
-}
-
-interface OwnRunInputs extends ChecksInputs {
-  /** Whose code the files are, if the page may look for mistakes in it. */
-  locatesIn?: 'lesson' | 'project'
 }
 
 /**
@@ -42,7 +35,7 @@ interface OwnRunInputs extends ChecksInputs {
  */
 export function openOwnRun<Ports extends LabPorts>(
   workspace: WorkspaceStore,
-  inputs: OwnRunInputs,
+  inputs: ChecksInputs,
   settings: SettingsStore,
   ports: Ports,
 ): OwnRun<Ports> {
@@ -78,23 +71,7 @@ export function openOwnRun<Ports extends LabPorts>(
   const checks: ChecksControl = createChecks({ ...inputs, preparation }, own)
   const ui = createUi()
   const closing = new AbortController()
-  const locate = async (): Promise<void> => {
-    const { locatesIn } = inputs
-    if (!locatesIn || !ports.locate || !canLocate(lesson, locatesIn, checks.store.getState())) return
-    const { request } = checks.store.getState()
-    checks.store.setState({ locating: { location: null, isOver: false } })
-    const { startLocating } = await import('./locating.ts')
-    const given = { lesson, isProject: locatesIn === 'project', checks: checks.store, ui }
-    if (request === checks.store.getState().request)
-      startLocating({ ...given, mayRunAhead: () => preparation() === 'run' }, own, closing.signal)
-  }
   const unsubscribe = [
-    // The page itself reports code that it cannot load.
-    onChange(
-      checks.store,
-      (state) => state.status,
-      () => void locate().catch(() => checks.store.setState({ locating: null })),
-    ),
     onChange(
       workspace,
       (state) => state.files,
@@ -137,6 +114,7 @@ export function openOwnRun<Ports extends LabPorts>(
     ui,
     experiments: ports.experiments && laterExperiments(workspace, run.store, ports.experiments),
     tryOut: async (trial) => (await import('./trial-run.ts')).tryOut(trial, lesson, files(), own),
+    mayRunAhead: () => preparation() === 'run',
     dispose() {
       for (const stop of unsubscribe) stop()
       closing.abort()
@@ -148,17 +126,6 @@ export function openOwnRun<Ports extends LabPorts>(
 
 const replacesCode = ({ how, before }: Loss): boolean =>
   how !== 'deleting' && Object.values(before).some((content) => content !== null)
-
-/** There has to be Python of the learner's that starts, and fails a check. */
-function canLocate(
-  lesson: Lesson,
-  locatesIn: OwnRunInputs['locatesIn'],
-  { status, results, request }: ChecksState,
-): boolean {
-  if (status !== 'done' || !hasFailed({ results }) || results.some(({ notStarted }) => notStarted)) return false
-  const written = computeFileEdits(locatesIn === 'lesson' ? buildStarterFiles(lesson) : {}, request!.run.files)
-  return getHelpLimit(lesson) !== 'hint' && Object.keys(written).some((path) => path.endsWith('.py'))
-}
 
 /** Loads the code for experiments on first use. If that fails, the next call tries again. */
 function laterExperiments(

@@ -18,7 +18,6 @@ import type { ExperimentForm, ExperimentChange, ExperimentVerdict } from '../../
 import type { RuntimeChoice } from './runtime-choice.ts'
 import type { BasePorts } from '../../shared/stores/ports.ts'
 import type { LessonInEdition, Lesson } from '../../../contract/lesson.ts'
-import type { LocateRequest, Location } from '../../../contract/location.ts'
 
 /** The parts of the learner's run that an experiment needs. */
 export interface WatchedRun {
@@ -118,8 +117,6 @@ export interface LabPorts extends BasePorts {
    * used.
    */
   projectOf(lesson: Lesson, files: Files): Promise<Files>
-  /** Finds the place of a mistake by experiment. Loaded when first used. */
-  locate?(request: LocateRequest): Promise<Location | null>
   /** Reads and runs chaos experiments. Loaded when first used. */
   experiments?(): Promise<ExperimentTools>
   /** Writes and reads links to a run. Loaded when first used. */

@@ -11,5 +11,5 @@ export interface ShareOptions {
 /** [PG24] The run has had a draft's solution or a wrong solution, and the author has not asked to share that. */
 export class SolutionInLink extends Error {
   override name = 'SolutionInLink'
-  override message = 'This run holds the lesson’s solution, or a wrong solution, so no link was made.'
+  override message = 'This run contains the lesson’s solution or a mutant, so no link was created.'
 }

@@ -98,8 +98,10 @@ export interface UiState {
    * panel that was in front, if the log is in view only for the debugger.
    */
   debugging: (DebugTarget & { source: LogSource; returnTo?: PanelId | undefined }) | null
-  /** [U80] The last step of help that the learner has asked for, by the id of the check. The latest comes last. */
+  /** [U80] The last step of help that the learner has asked for, by the id of the check. */
   help: Readonly<Record<string, HelpStep>>
+  /** [U126] The id of the failed check that the learner has turned to last. */
+  chosenCheck?: string
   comparison: Comparison | null
   /** [U81] The files of the last Check were reset or replaced, so its failure says nothing about the editor's code. */
   isFailureObsolete: boolean
@@ -140,6 +142,7 @@ export interface UiState {
   revealCode(path: string, line: number, range?: readonly [number, number]): void
   /** Scrolls to a line, but leaves the focus and a phone's sheet where they are. */
   showPlace(path: string, line: number): void
+  chooseCheck(check: string): void
   askForHelp(check: string, step: HelpStep): void
   compare(comparison: Comparison | null): void
   showBeside(path: string): void
@@ -235,6 +238,7 @@ export function createUi(): UiStore {
       showCheck: (source, t, seq, panel = 'events') =>
         set({
           source: { kind: 'check', ...source },
+          chosenCheck: source.id,
           cursor: t,
           range: null,
           selectedSeq: seq ?? null,
@@ -255,10 +259,8 @@ export function createUi(): UiStore {
           reveal: { path, line, range: undefined, nonce: (get().reveal?.nonce ?? 0) + 1, isQuiet: true },
           layout: 'write',
         }),
-      askForHelp(check, step) {
-        const { [check]: _before, ...others } = get().help
-        set({ help: { ...others, [check]: step } })
-      },
+      chooseCheck: (chosenCheck) => set({ chosenCheck }),
+      askForHelp: (check, step) => set({ help: { ...get().help, [check]: step }, chosenCheck: check }),
       compare: (comparison) =>
         set(
           comparison

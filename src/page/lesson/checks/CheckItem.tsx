@@ -1,4 +1,3 @@
-import { MessageCircleQuestion } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { isFailure, isProvedFailure } from '../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../contract/failure-text.ts'
@@ -6,73 +5,84 @@ import type { CheckResult } from '../../../contract/grade.ts'
 import { isOwnProject, logKey, useChecks, useLessonStores } from '../../lab/index.ts'
 import type { CheckSummary, CheckUnderWay } from '../../shared/stores/progress/check-summary.ts'
 import { countText, exchanges } from '../../../views/reducers/index.ts'
-import { Button, InlineCode, Mark, reportNotLoaded } from '../../design/index.ts'
+import { InlineCode, Mark } from '../../design/index.ts'
 import { ExceptionNote } from '../../panels/http/ExceptionNote.tsx'
 import { wholeView } from '../../workbench/time/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
 import { Findings } from './Findings.tsx'
-import { GivenHelp, NextHelp } from '../help/Help.tsx'
-import { useHelp } from '../help/use-help.ts'
-import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
+import { getStepNumber } from '../help/stores/help-steps.ts'
+import { FailureActions } from './FailureActions.tsx'
+import { PointOfNoReturn } from './PointOfNoReturn.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
-import { DebugFailure, ShowMoment } from './ShowMoment.tsx'
 
 const WORDS: Record<CheckResult['outcome'], string> = {
   passed: 'passed',
   failed: 'failed',
   undecided: 'undecided',
-  error: 'broke',
+  error: 'error',
   skipped: 'skipped',
 }
 
 const MEANINGS = { passed: 'healthy', failed: 'failed', undecided: 'degraded', error: 'failed' } as const
 
-/** One check. A hidden one shows only whether it passed. A failed one shows why, and links to the moment. */
-export function CheckItem({ summary }: { summary: CheckSummary }) {
-  const { outcome, points, cost } = summary
+/**
+ * One check, or several that failed for the same reason, such as a service that does not start. [U126] A failure takes one
+ * line until the learner opens it.
+ */
+export function CheckItem({ summaries, isOpen }: { summaries: readonly CheckSummary[]; isOpen: boolean }) {
+  const { lesson, ui } = useLessonStores()
+  const first = summaries.find(({ hidden }) => !hidden) ?? summaries[0]!
+  const isGroup = summaries.length > 1
+  const outcome = isGroup ? 'failed' : first.outcome
+  const sum = (of: (one: CheckSummary) => number): number => summaries.reduce((all, one) => all + of(one), 0)
+  const line = (
+    <Line
+      title={isGroup ? `${summaries.length} checks failed for the same reason` : titleOf(first)}
+      outcome={outcome}
+      step={isFailure(first) ? getStepNumber(lesson, first.id) : 0}
+      points={sum(({ points }) => points)}
+      cost={summaries.every(({ cost }) => cost !== undefined) ? sum(({ cost }) => cost!) : undefined}
+    />
+  )
   return (
     <li className={styles.item} data-outcome={outcome} data-testid="check-result">
-      <div className={styles.line}>
-        <Line title={titleOf(summary)} outcome={outcome} points={points} cost={cost} />
-      </div>
-      {isFailure(summary) && <Why summary={summary} />}
+      {isFailure(first) ? (
+        <details
+          open={isOpen}
+          onToggle={({ currentTarget }) => currentTarget.open && !isOpen && ui.getState().chooseCheck(first.id)}
+        >
+          <summary className={styles.line}>{line}</summary>
+          {isGroup ? <WhyAll first={first} summaries={summaries} /> : <Why summary={first} />}
+        </details>
+      ) : (
+        <div className={styles.line}>{line}</div>
+      )}
     </li>
   )
 }
 
-/** Checks that failed for the same reason, such as a service that does not start. */
-export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] }) {
-  const first = summaries.find(({ hidden }) => !hidden) ?? summaries[0]!
-  const { shown } = first
-  const sum = (of: (one: CheckSummary) => number): number => summaries.reduce((all, one) => all + of(one), 0)
-  const worth = summaries.every(({ cost }) => cost !== undefined)
-    ? { points: 0, cost: sum(({ cost }) => cost!) }
-    : { points: sum(({ points }) => points) }
+function WhyAll({ first, summaries }: { first: CheckSummary; summaries: readonly CheckSummary[] }) {
   return (
-    <li className={styles.item} data-outcome="failed" data-testid="check-result">
-      <div className={styles.line}>
-        <Line title={`${summaries.length} checks failed for the same reason`} outcome="failed" {...worth} />
-      </div>
-      <div className={styles.why}>
-        <Reason result={shown}>
-          <Actions summary={first} />
-        </Reason>
-        <Findings findings={partsOfFailure(shown).findings.slice(1)} />
-        <Traceback result={shown} />
-        <details>
-          <summary>The {summaries.length} checks</summary>
-          <ul>
-            {summaries.map((one) => (
-              <li key={one.id}>
-                {titleOf(one)}
-                {one.cost !== undefined && ' (guard)'}
-              </li>
-            ))}
-          </ul>
-        </details>
-      </div>
-    </li>
+    <div className={styles.why}>
+      <Reason result={first.shown}>
+        <FailureActions summary={first} />
+      </Reason>
+      <Findings findings={partsOfFailure(first.shown).findings.slice(1)} />
+      <PointOfNoReturn result={first.shown} title={first.title} />
+      <Traceback result={first.shown} />
+      <details>
+        <summary>The {summaries.length} checks</summary>
+        <ul>
+          {summaries.map((one) => (
+            <li key={one.id}>
+              {titleOf(one)}
+              {one.cost !== undefined && ' (guard)'}
+            </li>
+          ))}
+        </ul>
+      </details>
+    </div>
   )
 }
 
@@ -109,6 +119,7 @@ interface LineProps {
   title: string
   outcome: CheckResult['outcome'] | null
   points: number
+  step?: number
   cost?: number | undefined
 }
 
@@ -118,7 +129,7 @@ function worthText({ outcome, points, cost }: LineProps): string {
 }
 
 function Line(line: LineProps) {
-  const { title, outcome } = line
+  const { title, outcome, step } = line
   const isGraded = !isOwnProject(useLessonStores())
   return (
     <>
@@ -130,6 +141,7 @@ function Line(line: LineProps) {
       <h3>
         <InlineCode text={title} />
       </h3>
+      {Boolean(step) && <span className={styles.step}>step {step}</span>}
       <span className={styles.word}>{outcome === null ? 'waiting' : WORDS[outcome]}</span>
       {isGraded && <span className={styles.points}>{worthText(line)}</span>}
     </>
@@ -139,16 +151,16 @@ function Line(line: LineProps) {
 function Why({ summary }: { summary: CheckSummary }) {
   const { shown, results } = summary
   if (shown.outcome === 'undecided') return <WhyUndecided summary={summary} />
-  const actions = (
-    <Actions summary={summary}>
-      {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
-    </Actions>
-  )
+  const actions = <FailureActions summary={summary} />
   const failed = results.filter(isProvedFailure).map((result) => result.seed)
   return (
     <div className={styles.why}>
       {!summary.hidden || shown.notStarted ? <Reason result={shown}>{actions}</Reason> : actions}
-      {shown.guard && <p className={styles.seeds}>A guard: this worked before your changes.</p>}
+      {shown.guard && (
+        <p className={styles.seeds}>
+          This check is a guard: the starter code passes it, and your changes must not break it.
+        </p>
+      )}
       {failed.length < results.length && (
         <p className={styles.seeds}>
           It fails intermittently: in {failed.length} of {results.length} runs (seed {failed.join(', ')}).
@@ -173,32 +185,11 @@ function Why({ summary }: { summary: CheckSummary }) {
 function WhyUndecided({ summary: { shown, hidden } }: { summary: CheckSummary }) {
   return (
     <div className={styles.why}>
-      <p>{hidden ? 'The lab could not decide this check.' : shown.message}</p>
+      <p>{hidden ? 'The lab could not tell whether this check passes.' : shown.message}</p>
       <p className={styles.seeds}>
         Only a pass earns points. Fix any other failures first, because the same mistake may be behind this.
       </p>
     </div>
-  )
-}
-
-/** Copies a question for an assistant, which asks for help without the solution. */
-function AskAssistant({ summary }: { summary: CheckSummary }) {
-  const stores = useLessonStores()
-  // The question is about a lesson's task.
-  if (isOwnProject(stores)) return null
-  return (
-    <Button
-      size="sm"
-      icon={<MessageCircleQuestion aria-hidden />}
-      onPress={() =>
-        void import('../help/copy-question.ts').then(
-          ({ copyQuestion }) => copyQuestion(summary, stores),
-          reportNotLoaded,
-        )
-      }
-    >
-      Copy for your assistant
-    </Button>
   )
 }
 
@@ -226,24 +217,6 @@ function Reason({ result, children }: { result: CheckResult; children: ReactNode
       )}
       <Findings findings={findings.slice(0, 1)} />
       {exchange && !result.cause && <ExceptionNote exchange={exchange} log={log!} />}
-    </>
-  )
-}
-
-/** The buttons, and below them the help so far, so that it never pushes them away. */
-function Actions({ summary, children }: { summary: CheckSummary; children?: ReactNode }) {
-  const { shown, hidden } = summary
-  const help = useHelp(shown)
-  return (
-    <>
-      <div className={styles.actions}>
-        <NextHelp result={shown} help={help} />
-        {!hidden && <DebugFailure result={shown} help={help} />}
-        {!hidden && <ShowMoment result={shown} />}
-        {children}
-        <AskAssistant summary={summary} />
-      </div>
-      <GivenHelp help={help} />
     </>
   )
 }

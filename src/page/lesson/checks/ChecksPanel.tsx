@@ -11,6 +11,7 @@ import {
   useLesson,
   useLessonStores,
   useRun,
+  useUi,
 } from '../../lab/index.ts'
 import { checksUnderWay, summariseChecks, type CheckSummary } from '../../shared/stores/progress/check-summary.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
@@ -18,12 +19,13 @@ import { countText } from '../../../views/reducers/index.ts'
 import { useSchoolSlots } from '../../shared/school-slots.ts'
 import { useHasInstructor } from '../../shared/use-has-instructor.ts'
 import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../design/index.ts'
+import { findCurrentFailure, orderFailures } from '../help/stores/help-steps.ts'
 import { FirstFailure } from './FirstFailure.tsx'
 import { groupFailuresByReason } from './group-failures.ts'
-import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'
+import { CheckItem, CheckItemUnderWay } from './CheckItem.tsx'
 import { TextWithLinks } from '../../panels/parts/TextWithLinks.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
-import { VersionButtons } from './VersionButtons.tsx'
+import { VersionButtons } from '../../workbench/versions/VersionButtons.tsx'
 import styles from './ChecksPanel.module.css'
 import { findStepFrontier } from '../../lab/stores/step-results.ts'
 
@@ -36,16 +38,20 @@ export function ChecksPanel() {
   const hasChecks = useCheckCount() > 0
   const { status, results, expected, planned, failure, stale, putBack, verdict, step } = useChecks((state) => state)
   const problems = useRun((state) => state.problems)
+  const chosen = useUi((ui) => ui.chosenCheck)
   const top = useRef<HTMLElement>(null)
   const shownResults = useRef(results)
-  // A new verdict puts the failures first, so it is shown from the top.
+  // A new verdict puts the failures first, so it is shown from the top, unless the learner has opened a later one.
   useEffect(() => {
-    if (status === 'done' && results !== shownResults.current) top.current?.closest('[role=tabpanel]')?.scrollTo(0, 0)
+    if (status === 'done' && results !== shownResults.current) {
+      const panel = top.current?.closest('[role=tabpanel]')
+      panel?.scrollTo(0, 0)
+      panel?.querySelector('li + li > details[open]')?.scrollIntoView({ block: 'nearest' })
+    }
     shownResults.current = results
   }, [status, results])
   const check = (title: string) => (
     <Button
-      variant="primary"
       size="sm"
       icon={<CircleCheckBig aria-hidden />}
       onPress={() => void checks.getState().run(step ?? undefined)}
@@ -88,17 +94,21 @@ export function ChecksPanel() {
     )
   }
   const summaries = summariseChecks(results)
-  const failing = summaries.filter(isFailure)
+  const failing = orderFailures(lesson, summaries.filter(isFailure))
+  const open = (
+    failing.find(({ id }) => id === chosen) ??
+    findCurrentFailure(lesson, { results, status, step }, chosen) ??
+    failing[0]
+  )?.id
   const frontier = status === 'done' && !step ? findStepFrontier(lesson, summaries) : null
   const later = frontier?.later ?? []
   // After an interruption, a check that has passed on one seed may still fail on another.
   const unfinished = status === 'interrupted' ? checksUnderWay(planned, results).filter(({ isDone }) => !isDone) : []
-  // Hidden checks do not say why they failed, so they come after those that do.
   const order = [
-    ...failing.filter((s) => !later.includes(s)).toSorted((a, b) => Number(a.hidden) - Number(b.hidden)),
+    ...failing.filter((s) => !later.includes(s)),
     ...summaries.filter((s) => !failing.includes(s) && !unfinished.some(({ id }) => id === s.id)),
   ]
-  const list = <CheckList summaries={order} />
+  const list = <CheckList summaries={order} open={open} />
   if (status === 'failed' && failure) {
     return (
       <div>
@@ -178,7 +188,7 @@ export function ChecksPanel() {
           </p>
         )}
         {status === 'done' && stale && (
-          <p className={styles.stale}>You have edited your files since. {check('Check again')}</p>
+          <p className={styles.stale}>You have edited your files since these checks ran. {check('Check again')}</p>
         )}
         {putBack.length > 0 && (
           <p className={styles.stale}>
@@ -200,9 +210,9 @@ export function ChecksPanel() {
         list
       )}
       {later.length > 0 && (
-        <details className={styles.later}>
+        <details className={styles.later} open={later.some(({ id }) => id === open)}>
           <summary>{countText(later.length, 'check')} for later</summary>
-          <CheckList summaries={later} />
+          <CheckList summaries={later} open={open} />
         </details>
       )}
       {verdict && !isOwn && <Footnote hasGuards={results.some(({ guard }) => guard)} />}
@@ -216,16 +226,13 @@ export function ChecksPanel() {
   )
 }
 
-function CheckList({ summaries }: { summaries: readonly CheckSummary[] }) {
+/** `open`: the id of the failure that is shown in full. */
+function CheckList({ summaries, open }: { summaries: readonly CheckSummary[]; open: string | undefined }) {
   return (
     <ul className={styles.list}>
-      {groupFailuresByReason(summaries).map((same) =>
-        same.length > 1 ? (
-          <SameFailure key={same[0]!.id} summaries={same} />
-        ) : (
-          <CheckItem key={same[0]!.id} summary={same[0]!} />
-        ),
-      )}
+      {groupFailuresByReason(summaries).map((same) => (
+        <CheckItem key={same[0]!.id} summaries={same} isOpen={same.some(({ id }) => id === open)} />
+      ))}
     </ul>
   )
 }

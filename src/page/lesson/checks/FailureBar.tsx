@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { findNamedLine, partsOfFailure } from '../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../contract/grade.ts'
 import { listLocated } from '../../../contract/location.ts'
-import { findCurrentFailure, getChosenCheck } from '../help/stores/help-steps.ts'
+import { findCurrentFailure } from '../help/stores/help-steps.ts'
 import { logKey, useChecks, useLessonStores, useUi } from '../../lab/index.ts'
 import { Button, Mark } from '../../design/index.ts'
 import type { EditorHandle } from '../../editor/editor.ts'
@@ -25,7 +25,7 @@ export default function FailureBar(props: Props) {
   const result = findCurrentFailure(
     lesson,
     useChecks((checks) => checks),
-    useUi(getChosenCheck),
+    useUi((ui) => ui.chosenCheck),
   )
   return result ? <Failure key={result.id} result={result} {...props} /> : null
 }

@@ -3,28 +3,7 @@ import type { CheckResult } from '../../../contract/grade.ts'
 import { logKey, useChecks, useLessonStores } from '../../lab/index.ts'
 import { clockText, countText, pointOfNoReturnText } from '../../../views/reducers/index.ts'
 import { Button, InlineCode } from '../../design/index.ts'
-import { useIsIntroduced } from '../../workbench/introduced-controls.ts'
 import styles from './PointOfNoReturn.module.css'
-
-/** The button that starts the search. It disappears once the search has begun. */
-export function FindPointOfNoReturn({ result }: { result: CheckResult }) {
-  const { checks } = useLessonStores()
-  const key = logKey(result.id, result.seed)
-  const isPossible = useChecks(
-    (state) => state.status === 'done' && state.logs.has(key) && !state.pointsOfNoReturn.has(key),
-  )
-  const isIntroduced = useIsIntroduced('point-of-no-return')
-  if (!isPossible || !isIntroduced || result.outcome !== 'failed') return null
-  return (
-    <Button
-      size="sm"
-      icon={<Signpost aria-hidden />}
-      onPress={() => void checks.getState().findPointOfNoReturn(result)}
-    >
-      Find the point of no return
-    </Button>
-  )
-}
 
 /** Shows the search's progress and result. */
 export function PointOfNoReturn({ result, title }: { result: CheckResult; title: string }) {
@@ -46,7 +25,7 @@ export function PointOfNoReturn({ result, title }: { result: CheckResult; title:
   if (search.status === 'failed') {
     return (
       <div className={styles.found}>
-        <p role="status">The search for the point of no return ended: {search.detail}</p>
+        <p role="status">The search for the point of no return failed: {search.detail}</p>
         <Button size="sm" onPress={() => checks.getState().cancelPointOfNoReturn(result)}>
           Close
         </Button>

@@ -1,8 +1,8 @@
 import { escapeHtml } from '../../../lib/escape-html.ts'
 import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
 import type { Settings } from '../../shared/stores/settings.ts'
-import brand from '../../shared/brand/Brand.module.css'
-import { MARK } from '../../shared/brand/mark.ts'
+import brand from '../../shared/Brand.module.css'
+import { MARK } from '../../shared/brand-mark.ts'
 import { placeText } from '../../course/lesson-position.ts'
 import { getPathName } from '../../course/path-name.ts'
 import header from '../../workbench/Header.module.css'
@@ -10,7 +10,7 @@ import { isTextFolded, tabletTextShare, textShare } from '../../workbench/layout
 import { PHONE_MEDIA_QUERY, TABLET_MEDIA_QUERY } from '../../shared/phone.ts'
 import pane from '../../workbench/Pane.module.css'
 import prose from '../../design/Prose.module.css'
-import { textHtml } from '../text-html.ts'
+import { textHtml } from '../text/text-html.ts'
 import styles from '../../workbench/Page.module.css'
 
 /** The reader's settings that affect how a text looks. */

@@ -2,9 +2,9 @@ import type { Lesson } from '../../../contract/lesson.ts'
 import type { ReadingPosition } from '../../shared/stores/settings.ts'
 import { goToHeading } from '../../course/headings.ts'
 import '../../course/terms.css'
-import { scrollToPosition, getReadingPosition } from '../scroll-position.ts'
-import { showTabs } from '../tabs.ts'
-import { captureEarlyClicks } from '../early-clicks.ts'
+import { scrollToPosition, getReadingPosition } from '../text/scroll-position.ts'
+import { showTabs } from '../text/tabs.ts'
+import { captureEarlyClicks } from '../text/early-clicks.ts'
 import { pageHtml, type CourseOutline, type TextSettings } from './early-page-html.ts'
 
 interface EarlyText {

@@ -7,6 +7,7 @@ import { isOwnProject, useChecks, useLessonStores } from '../../lab/index.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
 import { Button, InlineCode } from '../../design/index.ts'
 import { PlaceLink } from '../../panels/parts/TextWithLinks.tsx'
+import { useMainAction } from '../../workbench/use-main-action.ts'
 import { showHelp } from './show-help.ts'
 import type { Help } from './use-help.ts'
 import { useSolutionCost } from '../use-solution-cost.ts'
@@ -25,13 +26,14 @@ export function NextHelp({ result, help: { next } }: { result: CheckResult; help
   const [app, stores] = [useAppStores(), useLessonStores()]
   const note = useId()
   const cost = useSolutionCost()
+  const isMain = useMainAction() === 'help'
   if (next === undefined) return null
   const counts = next === 'change' && !isOwnProject(stores)
   return (
     <>
       <Button
         size="sm"
-        variant="primary"
+        variant={isMain ? 'primary' : 'secondary'}
         icon={ICONS[next]}
         aria-describedby={counts ? note : undefined}
         onPress={() => showHelp(app, stores, result.id, next)}
@@ -81,20 +83,20 @@ function Search({ help: { search, places, isWaiting }, isBrief }: { help: Help; 
   const results = useChecks((checks) => checks.results)
   const checks = (locating?.location?.checks ?? []).map((id) => results.find((one) => one.id === id)!)
   const icon = isWaiting ? <LoaderCircle className={styles.waiting} aria-hidden /> : <Crosshair aria-hidden />
-  const problem = locating?.problem === undefined ? '' : `The search could not go on: ${locating.problem}`
+  const problem = locating?.problem === undefined ? '' : `The search stopped: ${locating.problem}`
   if (places.length === 0)
     return (
       <Step icon={icon}>
         {isWaiting
           ? 'Looking for the mistake: the lab is trying changes to a copy of your code…'
-          : problem || 'No place was found: none of the changes that the lab tried makes the checks pass.'}
+          : problem || 'The mistake was not found: no change that the lab tried makes the checks pass.'}
       </Step>
     )
   const hasNoLine = search === 'line' && !places.some(({ lines }) => lines)
   return (
     <Step icon={icon}>
       <InlineCode text={describePlaces(places, checks.length)} />{' '}
-      {isWaiting ? 'Looking for the line…' : hasNoLine && (problem || 'No smaller change was found.')}{' '}
+      {isWaiting ? 'Looking for the line…' : hasNoLine && (problem || 'The exact line was not found.')}{' '}
       <Links places={places} />
       {!isBrief && (
         <p className={styles.checks}>

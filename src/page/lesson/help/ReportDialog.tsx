@@ -77,7 +77,7 @@ export default function ReportDialog({ onClose }: { onClose(): void }) {
         {run !== null && (
           <label className={styles.choice}>
             <input type="checkbox" checked={withRun} onChange={(event) => setWithRun(event.currentTarget.checked)} />
-            Add my run: my changed files, the seed and what I did to the lab, with stand-ins for any secrets
+            Add my run: my changed files, the seed and what I did to the lab, with placeholders for any secrets
           </label>
         )}
         <details>
@@ -89,7 +89,7 @@ export default function ReportDialog({ onClose }: { onClose(): void }) {
           {address === null
             ? 'Give the file to whoever runs your course.'
             : 'You can read and change the report before you send it.'}
-          {isAttached && ' It is too long for a link, so it is also saved as report.txt: please attach it.'}
+          {isAttached && ' The report is too long for a link, so it is also saved as report.txt: please attach it.'}
         </p>
       </div>
     </Dialog>

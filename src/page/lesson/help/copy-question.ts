@@ -1,4 +1,5 @@
 import { logKey, type LessonStores } from '../../lab/index.ts'
+import { tryCopy } from '../../shared/clipboard.ts'
 import type { CheckSummary } from '../../shared/stores/progress/check-summary.ts'
 import { publishedOf } from '../../lab/stores/lesson-stores.ts'
 import { textWithoutSecrets } from '../../shared/secrets/stores/files.ts'
@@ -13,14 +14,10 @@ export async function copyQuestion(check: CheckSummary, stores: LessonStores): P
   const log = checks.getState().logs.get(logKey(id, seed)) ?? null
   const question = assistantText({ lesson, task: taskOf(lesson.prose), files, check, log })
   const text = textWithoutSecrets(question, files, publishedOf(stores))
-  try {
-    await navigator.clipboard.writeText(text)
-    toast('Copied: the task, your code, the failed check and what happened. Paste it into your assistant.')
-  } catch {
-    // Pages served over plain HTTP cannot use the clipboard.
-    saveAs('question.md', text, 'text/markdown')
-    toast('The clipboard is not available, so the question is saved as question.md.')
-  }
+  if (await tryCopy(text))
+    return toast('Copied: the task, your code, the failed check and what happened. Paste it into your assistant.')
+  saveAs('question.md', text, 'text/markdown')
+  toast('The clipboard is not available, so the question is saved as question.md.')
 }
 
 /** Returns the sections with exercises, without hints and answers. */

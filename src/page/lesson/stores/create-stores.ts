@@ -1,4 +1,4 @@
-import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
+import { isDeployed, type LessonStores } from '../../lab/stores/lesson-stores.ts'
 import type { OwnRun } from '../../lab/stores/own-run.ts'
 import { NO_AUTOSAVE } from '../../lab/stores/saving/autosave.ts'
 import { lazyTerminal } from '../../panels/terminal/stores/lazy-terminal.ts'
@@ -20,7 +20,7 @@ export function createLessonStores<Own extends Given>(lab: Lab, settings: Settin
     experiments,
     shared: null,
     folder: null,
-    terminal: lazyTerminal(run.store, workspace, settings, ports, kind === 'sitting' ? null : lesson),
+    terminal: lazyTerminal(run.store, workspace, settings, ports, isDeployed(kind) ? null : lesson),
     project: () => ports.projectOf(lesson, { ...workspace.getState().files }),
     ...own,
     async dispose() {

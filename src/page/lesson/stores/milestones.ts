@@ -1,13 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Milestone } from '../../../contract/lesson.ts'
-import { buildStarterFiles } from '../../../contract/milestones.ts'
-import { buildArchitectureDiagram } from '../../../views/reducers/architecture.ts'
-import { applyEdits, computeFileEdits, gradedFiles, type Files, type Lesson } from '../../shared/stores/contract.ts'
+import { buildStarterFiles, keepDesign } from '../../../contract/milestones.ts'
+import { applyEdits, computeFileEdits, gradedFiles, type Lesson } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
 import { loadDraft } from '../../lab/stores/saving/autosave.ts'
-import { keepDesign } from '../../lab/stores/saving/keep-design.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
-import type { TrialRunner } from '../../lab/stores/trial-run.ts'
 import type { WorkspaceState } from '../../lab/stores/workspace.ts'
 import type { BasePorts } from '../../shared/stores/ports.ts'
 import type { VersionedStores } from '../../workbench/versions/stores/versions.ts'
@@ -79,26 +76,4 @@ export function draftToOpen(lesson: Lesson, draft: Draft | null, { own, model }:
 /** Replaces the workspace's files, in a step that can be undone. */
 export function beginWith(workspace: StoreApi<WorkspaceState>, { files }: StartingPoint): void {
   workspace.getState().applyEdits(computeFileEdits(workspace.getState().files, files))
-}
-
-const IGNORED = '__pycache__/\n.pytest_cache/\n.venv/\nnode_modules/\n'
-/** Seconds in which consumers and other background work get to act on the requests. */
-const SETTLE = 10
-
-/** [D18] What a repository has beside the project: a diagram from a run of its files, and a .gitignore. */
-export async function repositoryFiles({ requests: saved, start }: Lesson, tryOut: TrialRunner): Promise<Files> {
-  // A lesson also lets the learner look into its partners, such as the payment provider. No client of the system does.
-  const partners = Object.keys(start).flatMap((path) => /^partners\/([^/]+)\//.exec(path)?.[1] ?? [])
-  const requests = saved.filter(({ url }) => !partners.includes(/^\w+:\/\/([^/:]*)/.exec(url)?.[1] ?? ''))
-  const { events } = await tryOut({ faults: [], requests, settle: SETTLE })
-  const text = `# Architecture
-
-This diagram was drawn from a run of the services, so it shows the traffic that really occurred. Solid arrows are calls,
-and dotted arrows are messages.
-
-\`\`\`mermaid
-${buildArchitectureDiagram(events)}
-\`\`\`
-`
-  return { 'ARCHITECTURE.md': text, '.gitignore': IGNORED }
 }

@@ -1,9 +1,10 @@
+import { keepDesign } from '../../../contract/milestones.ts'
 import { capturePassedWork, isCopyOfSolution, isTryingSolution } from '../../lab/stores/completed-work.ts'
 import type { Lesson, LessonCard, Verdict } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
+import { locateMistakes } from '../locator/stores/locate-mistakes.ts'
 import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
-import { keepDesign } from '../../lab/stores/saving/keep-design.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
 import type { ProgressStore } from '../../shared/stores/progress/progress.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
@@ -85,10 +86,11 @@ export async function openLesson(
   const doneSteps = () => progress.getState().byLesson[lesson.id]?.steps ?? []
   const own = openOwnRun(
     workspace,
-    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked, locatesIn: 'lesson' },
+    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked },
     settings,
     ports,
   )
+  locateMistakes(own, 'lesson')
   const run = own.run.store
   const { controls, lastLesson, setControls, setLastLesson } = settings.getState()
   if (controls === null) setControls(lastLesson === '' && isFirstLesson(course.cards, lesson.id) ? 'gradual' : 'usual')

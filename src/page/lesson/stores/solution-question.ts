@@ -11,7 +11,7 @@ export function describeSolutionCost({ cards, progress }: Learner, stores: Lesso
   if (card === undefined || isOwnProject(stores) || !canLoseUnaidedPass(progress.getState().byLesson[card.id]))
     return ''
   return card.testsOut
-    ? 'You can still finish the lesson, but it will not test you out of this part, and your record and certificate will say that you used the solution.'
+    ? 'You can still finish the lesson, but it will not let you skip this part, and your record and certificate will say that you used the solution.'
     : 'Your record and certificate will say that you passed this lesson with the solution.'
 }
 

@@ -4,7 +4,7 @@ import { bytesText, clockText, durationText, type BrokerView, type Message } fro
 import { EmptyState, Mark } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import { useRowHeight } from '../parts/row-height.ts'
-import { VirtualList } from '../parts/VirtualList.tsx'
+import { indexAfterKey, VirtualList } from '../parts/VirtualList.tsx'
 import { describeMessageOutcome, formatMessageLocation, MESSAGE_STATE_LABELS } from './broker-terms.ts'
 import { listPendingReaders } from './lag.ts'
 import styles from './BusPanel.module.css'
@@ -42,17 +42,10 @@ export function Messages({
   }
   const at = list.findIndex((message) => message.id === selected)
   const onKey = (event: KeyboardEvent) => {
-    const to = {
-      ArrowDown: at + 1,
-      ArrowUp: at < 0 ? list.length - 1 : at - 1,
-      Home: 0,
-      End: list.length - 1,
-      PageDown: at + 12,
-      PageUp: at - 12,
-    }[event.key]
+    const to = indexAfterKey(event.key, at, list.length)
     if (event.key === 'Escape') onSelect(null)
     else if (to === undefined) return
-    else onSelect(list[Math.max(0, Math.min(list.length - 1, to))] ?? null)
+    else onSelect(list[to] ?? null)
     event.preventDefault()
   }
   return (

@@ -4,7 +4,8 @@ import type { BusMessage } from '../../../contract/bus.ts'
 import type { BrokerView } from '../../../views/reducers/index.ts'
 import { Button, Kbd } from '../../design/index.ts'
 import { headersText, parseHeaders } from '../http/headers.ts'
-import { Field, fieldStyles, TextField } from '../parts/fields.tsx'
+import { CodeField } from '../parts/CodeField.tsx'
+import { TextField } from '../parts/fields.tsx'
 import { listPublishChannels } from './channels.ts'
 import { BROKER_TERMS } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
@@ -76,35 +77,18 @@ export function PublishForm({
         />
       )}
       <div className={styles.wide}>
-        <Field label="Payload">
-          {(id) => (
-            <textarea
-              id={id}
-              className={`${fieldStyles.input} ${fieldStyles.mono}`}
-              rows={3}
-              spellCheck={false}
-              value={body}
-              onChange={(e) => setBody(e.target.value)}
-            />
-          )}
-        </Field>
+        <CodeField label="Payload" rows={3} value={body} onChange={(e) => setBody(e.target.value)} />
       </div>
       <details className={styles.wide}>
         <summary>
           Headers <span>{headers.split('\n').filter((line) => line.trim() !== '').length || 'none'}</span>
         </summary>
-        <Field label="One per line, as name: value">
-          {(id) => (
-            <textarea
-              id={id}
-              className={`${fieldStyles.input} ${fieldStyles.mono}`}
-              rows={2}
-              spellCheck={false}
-              value={headers}
-              onChange={(e) => setHeaders(e.target.value)}
-            />
-          )}
-        </Field>
+        <CodeField
+          label="One per line, as name: value"
+          rows={2}
+          value={headers}
+          onChange={(e) => setHeaders(e.target.value)}
+        />
       </details>
       <div className={styles.send}>
         <Button type="submit" size="sm" variant="primary" icon={<Send aria-hidden />} isDisabled={disabledWhy !== ''}>

@@ -41,7 +41,7 @@ export function ReplayForm({
     >
       <div className={styles.wide}>
         <TextField
-          label={`Offset in ${lane.id} from which ${queue} reads again`}
+          label={`Offset in ${lane.id} from which ${queue} will reread`}
           value={offset}
           onChange={setOffset}
           list="bus-offsets"

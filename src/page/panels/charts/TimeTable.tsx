@@ -1,4 +1,5 @@
 import type { Ns } from '../../../lib/time.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import { useLessonStores } from '../../lab/index.ts'
 import { clockText, countText } from '../../../views/reducers/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
@@ -34,16 +35,7 @@ export function TimeTable({
     <div className={styles.scroll} role="group" aria-label={caption} tabIndex={0}>
       <table className={styles.table}>
         <caption className="visually-hidden">{caption}</caption>
-        <thead>
-          <tr>
-            <th scope="col">Time</th>
-            {shown.map(({ name }) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeads titles={['Time', ...shown.map(({ name }) => name)]} />
         <tbody>
           {rows.map(({ t, i }) => (
             <tr key={t} aria-current={i === here ? 'time' : undefined}>
@@ -65,7 +57,7 @@ export function TimeTable({
         </tbody>
       </table>
       {lines.length > MAX_COLUMNS && (
-        <p>{`The first ${MAX_COLUMNS} of ${countText(lines.length, 'series', 'series')}.`}</p>
+        <p>{`Showing the first ${MAX_COLUMNS} of ${countText(lines.length, 'series', 'series')}.`}</p>
       )}
     </div>
   )

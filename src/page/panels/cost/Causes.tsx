@@ -7,7 +7,7 @@ const WHY: Record<Cause, string> = {
   compute: 'memory × running time',
   requests: 'a price per call',
   starts: 'time to start environments',
-  retries: 'work that was repeated',
+  retries: 'repeated work',
   provisioned: 'environments kept warm',
   messages: 'calls to SQS, SNS and DynamoDB',
 }

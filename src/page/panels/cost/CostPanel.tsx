@@ -27,7 +27,7 @@ export function CostPanel() {
       <NothingYet
         icon={<CircleDollarSign />}
         title="No bill yet"
-        meanwhile="It starts with the first request to a function."
+        meanwhile="The bill starts with the first request to a function."
       >
         Run the lab and send requests to its functions to see what a million calls cost, and why.
       </NothingYet>

@@ -1,6 +1,7 @@
 import { Copy } from 'lucide-react'
 import { moneyText, type Bill } from '../../../views/cost/index.ts'
 import { IconButton, plainToast } from '../../design/index.ts'
+import { tryCopy } from '../../shared/clipboard.ts'
 import styles from './cost.module.css'
 import { billText, loadText } from './cost-text.ts'
 
@@ -18,17 +19,12 @@ export function Headline({ bill }: { bill: Bill }) {
       <p className={styles.note}>
         {rate > 0 ? `If this traffic continued all month: ${loadText(rate)}.` : 'No function has finished a call yet.'}
         {free > 0 &&
-          ` The free tier ${month === 0 ? 'pays for all of it' : 'takes off'}${month === 0 ? `; it would cost ${moneyText(free)}` : ` ${moneyText(free)}`}.`}
+          ` The free tier ${month === 0 ? 'covers all of it' : 'saves'}${month === 0 ? `; otherwise it would cost ${moneyText(free)}` : ` ${moneyText(free)}`}.`}
       </p>
     </header>
   )
 }
 
 async function copy(text: string): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(text)
-    plainToast('Copied the bill.')
-  } catch {
-    plainToast('The clipboard is not available.')
-  }
+  plainToast((await tryCopy(text)) ? 'Copied the bill.' : 'The clipboard is not available.')
 }

@@ -1,4 +1,5 @@
 import { CAUSE_WORDS, moneyText, type Bill } from '../../../views/cost/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import styles from './cost.module.css'
 import { paidCauses } from './cost-text.ts'
 
@@ -8,13 +9,7 @@ export function Owners({ bill: { owners } }: { bill: Bill }) {
     <section className={styles.section}>
       <h3>Where the money goes</h3>
       <table className={styles.table}>
-        <thead>
-          <tr>
-            <th scope="col">Function or service</th>
-            <th scope="col">Mostly</th>
-            <th scope="col">Per month</th>
-          </tr>
-        </thead>
+        <ColumnHeads titles={['Function or service', 'Mostly', 'Per month']} />
         <tbody>
           {owners.map(({ name, month, causes }) => {
             const [first] = paidCauses(causes)

@@ -1,5 +1,6 @@
 import { billedRates, isConfirmed, PRICES_DATE, rateText, type Ledger } from '../../../views/cost/index.ts'
 import { countText, numberText } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import styles from './cost.module.css'
 
 /** The prices behind the bill, each with its source. */
@@ -8,15 +9,9 @@ export function Prices({ ledger }: { ledger: Ledger }) {
   const open = rates.filter(({ rate }) => !isConfirmed(rate)).length
   return (
     <details className={styles.prices}>
-      <summary>{`Prices of ${PRICES_DATE}${open > 0 ? `, ${countText(open, 'of them', 'of them')} unconfirmed` : ''}`}</summary>
+      <summary>{`Prices as of ${PRICES_DATE}${open > 0 ? `, ${countText(open, 'of them', 'of them')} unconfirmed` : ''}`}</summary>
       <table className={styles.table}>
-        <thead>
-          <tr>
-            <th scope="col">Item</th>
-            <th scope="col">Price</th>
-            <th scope="col">Free per month</th>
-          </tr>
-        </thead>
+        <ColumnHeads titles={['Item', 'Price', 'Free per month']} />
         <tbody>
           {rates.map(({ owner, rate }) => (
             <tr key={`${owner} ${rateText(rate)}`}>
@@ -33,7 +28,7 @@ export function Prices({ ledger }: { ledger: Ledger }) {
         </tbody>
       </table>
       <p>
-        On-demand prices in US dollars. Unconfirmed ones come from third parties. Data transfer, storage and logs are
+        On-demand prices in US dollars. Unconfirmed prices come from third parties. Data transfer, storage and logs are
         not part of the bill.
       </p>
     </details>

@@ -1,5 +1,6 @@
 import { moneyText, type FunctionPrice, type UnitPrice } from '../../../views/cost/index.ts'
 import { countText, msText, numberText } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import { classes } from '../../design/index.ts'
 import styles from './cost.module.css'
 
@@ -7,19 +8,12 @@ import styles from './cost.module.css'
 export function UnitPrices({ prices }: { prices: readonly FunctionPrice[] }) {
   const uncalled = prices.filter(({ calls }) => calls === null).map(({ name }) => name)
   if (prices.every(({ calls, provisioned }) => calls === null && provisioned === 0))
-    return <p className={styles.note}>The price of a million calls appears here when a function has finished one.</p>
+    return <p className={styles.note}>The price of a million calls appears here once a function has run.</p>
   return (
     <section className={styles.units}>
       <table className={classes(styles.table, styles.unitTable)}>
         <caption className="visually-hidden">Unit prices</caption>
-        <thead>
-          <tr>
-            <th scope="col">Function</th>
-            <th scope="col">Based on</th>
-            <th scope="col">Price</th>
-            <th scope="col">With cold starts</th>
-          </tr>
-        </thead>
+        <ColumnHeads titles={['Function', 'Based on', 'Price', 'With cold starts']} />
         <tbody>
           {prices.map((price) => (
             <Rows key={price.name} {...price} />

@@ -1,6 +1,7 @@
 import type { QueryAnswer, QueryError, QueryResult } from '../../../contract/database-queries.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { countText, durationText } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import { classes, Mark } from '../../design/index.ts'
 import styles from './DatabasePanel.module.css'
 
@@ -46,15 +47,7 @@ function Result({ result: { columns, rows, count, tag } }: { result: QueryResult
     <>
       <div className={styles.rows}>
         <table>
-          <thead>
-            <tr>
-              {columns.map((column, i) => (
-                <th key={i} scope="col">
-                  {column}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <ColumnHeads titles={columns} />
           <tbody>
             {rows.map((row, r) => (
               <tr key={r}>

@@ -41,7 +41,7 @@ export function DatabasePanel() {
     sources[0]
   if (source === undefined) {
     return (
-      <NothingYet icon={<Database />} title="No database yet" meanwhile="Its tables appear here as soon as it runs.">
+      <NothingYet icon={<Database />} title="No database yet" meanwhile="Tables appear once the database is running.">
         Run the lab to see its tables and their rows.
       </NothingYet>
     )
@@ -95,7 +95,7 @@ export function DatabasePanel() {
             </span>
             <IconButton
               size="sm"
-              label="Read the tables again"
+              label="Refresh the tables"
               isDisabled={!running || moment.source.kind !== 'run'}
               onPress={() => setRefreshes(refreshes + 1)}
             >

@@ -45,7 +45,7 @@ export function Queries({
   const cancel = ({ database }: QueryView) => {
     run.getState().send({ type: 'cancel', process: server.name, ...(database === undefined ? {} : { database }) })
   }
-  const hint = why || (moment.past ? 'A query takes the lab back to the moment in view, and continues from there.' : '')
+  const hint = why || (moment.past ? 'A query rewinds the lab to the moment shown, and continues from there.' : '')
   return (
     <>
       <form
@@ -138,7 +138,7 @@ function Pending({
       {isWaiting ? 'Waiting for a lock' : 'No result yet'}, {durationText(now - query.at)}
       {isWaiting && (
         <Button size="sm" onPress={showWaiting}>
-          Who holds it?
+          Who holds the lock?
         </Button>
       )}
       <Button size="sm" icon={<CircleStop aria-hidden />} isDisabled={!canCancel} onPress={cancel}>

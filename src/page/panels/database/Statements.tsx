@@ -1,5 +1,6 @@
 import { Timer } from 'lucide-react'
 import { msText, listSlowestStatements, type ServerView } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import { EmptyState } from '../../design/index.ts'
 import styles from './DatabasePanel.module.css'
 
@@ -13,20 +14,13 @@ export function Statements({ server }: { server: ServerView }) {
   if (all.length === 0)
     return (
       <EmptyState icon={<Timer />} title="No statements yet">
-        Each statement appears here with its number of calls and its time.
+        Each statement appears here with how often it ran and how long it took.
       </EmptyState>
     )
   return (
     <div className={styles.statements} tabIndex={0} role="group" aria-label="Slowest statements">
       <table>
-        <thead>
-          <tr>
-            <th scope="col">Statement</th>
-            <th scope="col">Calls</th>
-            <th scope="col">Longest</th>
-            <th scope="col">Total</th>
-          </tr>
-        </thead>
+        <ColumnHeads titles={['Statement', 'Calls', 'Longest', 'Total']} />
         <tbody>
           {all.slice(0, SHOWN).map(({ text, calls, errors, mostMs, totalMs }) => (
             <tr key={text}>

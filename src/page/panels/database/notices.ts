@@ -14,7 +14,7 @@ export function noticeOf(
   isRunning: boolean,
 ): string {
   if (moment.source.kind !== 'run') {
-    const others = system === 'postgres' ? ' Waiting and Slowest show what its services did.' : ''
+    const others = system === 'postgres' ? ' The Waiting and Slowest tabs still show its statements.' : ''
     return `This run is over, and its rows were not kept.${others}`
   }
   const why = isRunning ? error : 'The lab is not running.'

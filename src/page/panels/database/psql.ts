@@ -14,7 +14,8 @@ export interface Interpretation {
   answer: QueryAnswer | null
 }
 
-const HELP = 'This box accepts SQL and these psql commands: \\l, \\c DATABASE, \\dt, \\dv, \\d and \\d TABLE.'
+const HELP =
+  'This box accepts SQL and these psql commands: \\l (list databases), \\c DATABASE (switch to one), \\dt (list tables), \\dv (list views), \\d (list both) and \\d TABLE (show its columns).'
 const NOTHING: QueryAnswer = { query: '', results: [], notices: [], error: null, transaction: 'none' }
 
 /**
@@ -35,7 +36,7 @@ export function runPsqlCommands(
   if (command === '?') return answered({ ...NOTHING, notices: [HELP] })
   if (!['c', 'connect', 'l', 'list', 'd', 'dt', 'dv'].includes(command!))
     return answered(failure(`\\${command} is not available here`, HELP))
-  if (databases === null) return answered(failure(`\\${command} needs the list of tables, which has not been read`))
+  if (databases === null) return answered(failure(`\\${command} needs the list of tables, which has not been loaded`))
   if (command === 'c' || command === 'connect') {
     // Unlike a table's name, psql does not change a database's name to lower case.
     const name = argument === '' ? database : unquoted(argument)

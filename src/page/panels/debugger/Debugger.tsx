@@ -47,7 +47,7 @@ function Session({ session }: { session: DebugSession }) {
   if (state.status === 'recording')
     return (
       <EmptyState icon={<Bug />} title="Replaying the run" action={close}>
-        <span role="status">Every line is recorded on the way. A long run takes longer to replay.</span>
+        <span role="status">Every line is recorded as it runs. A long run takes longer to replay.</span>
       </EmptyState>
     )
   if (state.status === 'failed')
@@ -69,12 +69,12 @@ function Session({ session }: { session: DebugSession }) {
         }
       >
         <p>
-          None of your code ran for this. The service had stopped with this error: <InlineCode text={stopped.message} />
+          None of your code ran. The service had stopped with this error: <InlineCode text={stopped.message} />
         </p>
       </EmptyState>
     )
   return (
-    <EmptyState icon={<Bug />} title="No line of your code ran for this" action={close}>
+    <EmptyState icon={<Bug />} title="No line of your code ran for this event" action={close}>
       <Unhandled timeline={state.timeline} onChoose={session.goTo} />
     </EmptyState>
   )
@@ -89,7 +89,7 @@ function Unhandled({ timeline, onChoose }: { timeline: Timeline; onChoose(step: 
     <>
       <p>
         {gaps.length > 0
-          ? `The recording of ${gaps[0]!.process} ends early, so it may have run later.`
+          ? `The recording of ${gaps[0]!.process} ends early, so your code may have run after that.`
           : 'A request may have matched no route, failed validation or been answered by a fault. A message may not have reached its consumer yet.'}
       </p>
       {timeline.causes.slice(-OFFERED).map((cause) => (

@@ -79,7 +79,7 @@ function Answer({ probe, answer, recording, step, onChoose }: AnswerProps) {
   const { values, hasDiverged } = answer
   if ('step' in probe) {
     if (values[0] === undefined)
-      return hint('There is no value. An expression cannot wait for the network or for time to pass.')
+      return hint('The expression returned no value. An expression cannot wait for the network or for time to pass.')
     return (
       <ValueTree
         label="Value"

@@ -16,9 +16,7 @@ export function SideBySide(props: { timeline: Timeline; step: number; onChoose(s
   const { causes, recording } = timeline
   const [pair, setPair] = useState(() => firstPair(timeline, step))
   if (causes.length < 2)
-    return (
-      <EmptyState title="This recording has only one request">Send two at once, and debug either of them.</EmptyState>
-    )
+    return <EmptyState title="This recording has only one request">Send two at once, then debug either one.</EmptyState>
   const columns = pair.map((index) => new Set(timeline.stepsOf(causes[index]!)))
   const all = [...new Set(columns.flatMap((steps) => [...steps]))].sort((a, b) => a - b)
   const isOutcome = (one: number) => recording.steps[one]!.kind === 'return'

@@ -76,7 +76,7 @@ function noteAt(recording: Recording, step: number, { happened, isAtBreakpoint }
   const { kind, events } = recording.steps[step]!
   if (kind === 'raise') return `This line ${describeStepEffect(recording, step)}`
   if (kind === 'skip')
-    return `This line ran more than ${RECORDING_LIMITS.rounds} times without waiting for anything. Its further rounds are not recorded.`
+    return `This line ran more than ${RECORDING_LIMITS.rounds} times without waiting for anything. Later iterations are not recorded.`
   if (events >= happened)
     return 'The lab is paused before this step. This is what happens if you continue and change nothing.'
   if (isAtBreakpoint && recording.gaps.length === 0) return 'The lab is paused at a breakpoint. Press F5 to continue.'

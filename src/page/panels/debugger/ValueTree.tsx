@@ -22,7 +22,7 @@ export function ValueTree({ label, values }: { label: string; values: readonly N
     if (items.length === 0 && !more) return [row]
     if (!open.has(id)) return [{ ...row, isExpanded: false }]
     const rest: NamedValue[] = more
-      ? [{ name: '…', value: { text: `${more} more, which an expression can show` } }]
+      ? [{ name: '…', value: { text: `${more} more; evaluate an expression to see them` } }]
       : []
     const children = [...items.map(([name, value]) => ({ name, value })), ...rest]
     return [{ ...row, isExpanded: true }, ...children.flatMap((child, i) => rowsOf(child, `${id} ${i}`, level + 1))]

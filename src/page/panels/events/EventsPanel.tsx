@@ -8,7 +8,7 @@ import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { Chips, fieldStyles, SelectField } from '../parts/fields.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { useRowHeight } from '../parts/row-height.ts'
-import { VirtualList } from '../parts/VirtualList.tsx'
+import { indexAfterKey, VirtualList } from '../parts/VirtualList.tsx'
 import { EventDetails } from './EventDetails.tsx'
 import { StopField } from './StopField.tsx'
 import { EventRow, rowId } from './EventRow.tsx'
@@ -54,17 +54,10 @@ export function EventsPanel() {
     if (event) ui.getState().select(event.seq, event.t)
   }
   const onKey = (event: KeyboardEvent) => {
-    const to = {
-      ArrowDown: at + 1,
-      ArrowUp: at < 0 ? shown.length - 1 : at - 1,
-      Home: 0,
-      End: shown.length - 1,
-      PageDown: at + 12,
-      PageUp: at - 12,
-    }[event.key]
+    const to = indexAfterKey(event.key, at, shown.length)
     if (event.key === 'Escape' && selected !== null) ui.getState().backToNow()
     else if (to === undefined) return
-    else choose(shown[Math.max(0, Math.min(shown.length - 1, to))])
+    else choose(shown[to])
     event.preventDefault()
   }
   return (

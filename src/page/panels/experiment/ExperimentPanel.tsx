@@ -33,7 +33,7 @@ function Experiments({ store }: { store: ExperimentsStore }) {
   if (file === undefined) {
     return (
       <EmptyState icon={<FlaskConical />} title="No experiment yet" action={create}>
-        An experiment states what must hold, breaks something, and checks whether it still holds.
+        An experiment states what must stay true, injects a fault, and checks whether it is still true.
       </EmptyState>
     )
   }
@@ -131,7 +131,7 @@ function Form({
       />
       <section aria-label="Steady state">
         <h3>Steady state</h3>
-        <p className={styles.says}>Checked before and after the method.</p>
+        <p className={styles.says}>Checked before and after the actions under “Method”.</p>
         <TextField
           label="What must hold"
           value={form.hypothesis}
@@ -139,7 +139,9 @@ function Form({
           onChange={(hypothesis) => onChange({ set: { hypothesis } })}
         />
         {form.probes.length === 0 && (
-          <p className={styles.says}>Without a probe, an experiment cannot find anything.</p>
+          <p className={styles.says}>
+            Add a probe to test the steady state. Without one, the experiment checks nothing.
+          </p>
         )}
         {list('probes')}
       </section>

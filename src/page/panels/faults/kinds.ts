@@ -77,7 +77,7 @@ const STREAM: ChoiceInput = {
   ],
 }
 const PATH: TextInput = { key: 'path', label: 'Only paths starting with', placeholder: 'all' }
-const CORRELATION = percent('correlation', 'Correlation with the last')
+const CORRELATION = percent('correlation', 'Correlation with previous')
 const AFTER = ms('after', 'After')
 const AT: ChoiceInput = {
   key: 'at',
@@ -230,7 +230,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
     type: 'duplicate',
     title: 'Duplicate',
     says: 'A proxy sends each request twice.',
-    numbers: [percent('percent', 'Of requests', '100'), ms('delay', 'Second one after'), CORRELATION],
+    numbers: [percent('percent', 'Of requests', '100'), ms('delay', 'Duplicate sent after'), CORRELATION],
     texts: [PATH],
   },
   {
@@ -252,7 +252,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
     numbers: [
       count('limit', 'At once', 'requests', '1'),
       count('queue', 'Queue length', 'requests'),
-      { key: 'httpStatus', label: 'Status for the rest', unit: '', initial: '429', max: 599 },
+      { key: 'httpStatus', label: 'Status when refused', unit: '', initial: '429', max: 599 },
     ],
     texts: [PATH],
   },
@@ -275,7 +275,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'slow',
     title: 'Slow processor',
-    says: 'Everything it does takes longer.',
+    says: 'Everything that the process does takes longer.',
     numbers: [
       { ...ms('delay', 'Added per step', '20'), optional: true },
       { key: 'factor', label: 'Times slower', unit: '', initial: '', min: 1, optional: true },
@@ -287,7 +287,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'clock_skew',
     title: 'Clock skew',
-    says: 'Its clock is wrong, or runs too fast or too slow.',
+    says: 'The process’s clock is wrong, or runs too fast or too slow.',
     numbers: [
       { key: 'offset', label: 'Wall clock off by', unit: 'ms', initial: '60000', min: -3.2e11, optional: true },
       { key: 'rate', label: 'Clocks run at', unit: 'times', initial: '', optional: true },
@@ -296,25 +296,25 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'clock_jump',
     title: 'Clock jump',
-    says: 'Moves its clock permanently.',
-    numbers: [{ key: 'offset', label: 'Set by', unit: 'ms', initial: '3600000', min: -3.2e11 }],
+    says: 'Moves the process’s clock permanently.',
+    numbers: [{ key: 'offset', label: 'Moved by', unit: 'ms', initial: '3600000', min: -3.2e11 }],
   },
   {
     type: 'memory_limit',
     title: 'Memory limit',
-    says: 'Limits its memory.',
+    says: 'Limits the process’s memory.',
     numbers: [count('limit', 'At most', 'MiB', '64')],
   },
   {
     type: 'disk_full',
     title: 'Disk full',
-    says: 'Its disk is full.',
+    says: 'Fills the process’s disk.',
     numbers: [count('free', 'Free space', 'KiB', '0')],
   },
   {
     type: 'cold_start',
     title: 'Cold start',
-    says: 'It takes longer to start.',
+    says: 'The process takes longer to start.',
     numbers: [ms('startupDelay', 'Delay', '5000')],
   },
   {
@@ -327,7 +327,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'call_error',
     title: 'Failing calls',
-    says: 'SQLite, files or a function raise errors.',
+    says: 'Calls to SQLite, files or a function raise errors.',
     numbers: [count('times', 'Only the first', 'calls')],
     texts: [
       { key: 'calls', label: 'Calls', placeholder: 'sqlite, file', list: true },
@@ -380,7 +380,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
       { key: 'body', label: 'Payload', placeholder: 'binary data' },
     ],
   },
-  { type: 'full_queue', title: 'Full queue', says: 'Refuses writes because there is no room.', texts: [CHANNEL] },
+  { type: 'full_queue', title: 'Full queue', says: 'Rejects writes, as if the queue were full.', texts: [CHANNEL] },
   {
     type: 'eviction',
     title: 'Eviction',

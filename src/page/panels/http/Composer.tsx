@@ -84,7 +84,7 @@ export function Composer({
             onChange={(e) => setTyped(e.target.value)}
           />
         </div>
-        <Button type="submit" variant="primary" size="sm" icon={<Send aria-hidden />} isDisabled={isDisabled}>
+        <Button type="submit" size="sm" icon={<Send aria-hidden />} isDisabled={isDisabled}>
           Send
         </Button>
       </div>

@@ -44,9 +44,9 @@ export function HeldNote({ sent, outcome }: { sent: SentRequest; outcome: Outcom
     <div className={styles.held} role="status">
       <p className={styles.byFault}>
         <Mark meaning="injected" /> The fault “{faultText(fault.spec)}” {where}{' '}
-        {isWaiting && isActive ? 'is holding' : 'held'} this request.
+        {isWaiting && isActive ? 'is delaying' : 'delayed'} this request.
         {!isActive &&
-          ` It is no longer active, ${isWaiting ? 'but the request has not caught up yet' : 'so send the request again'}.`}
+          ` It is no longer active, ${isWaiting ? 'but the request is still delayed' : 'so send the request again'}.`}
       </p>
       {isActive && canAct && (
         <Button size="sm" onPress={() => clear(fault.id)}>

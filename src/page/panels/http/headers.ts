@@ -21,14 +21,14 @@ export function parseHeaders(text: string): { headers: [string, string][]; probl
 
 /** Returns why a request cannot be sent to an address, or ''. Services use plain HTTP inside the lab. */
 export function urlProblem(url: string): string {
-  if (url.trim() === '') return 'Give an address, such as http://orders:8001/health.'
+  if (url.trim() === '') return 'Enter an address, such as http://orders:8001/health.'
   let parsed: URL
   try {
     parsed = new URL(url)
   } catch {
     return `\u201c${url}\u201d is not a valid URL. Write http://service:port/path, such as http://orders:8001/health.`
   }
-  return parsed.protocol === 'http:' ? '' : 'Services in the lab speak http://, not ' + parsed.protocol + '//.'
+  return parsed.protocol === 'http:' ? '' : 'Services in the lab use http://, not ' + parsed.protocol + '//.'
 }
 
 /** Encodes spaces and letters outside ASCII, as a browser's address bar does. Everything else is sent as typed. */

@@ -2,6 +2,7 @@ import { ChartNoAxesGantt, Copy, Filter, FilterX, History, X } from 'lucide-reac
 import { useLessonStores } from '../../lab/index.ts'
 import { clockText, parseLogFields, findEntryRequest, traces, type LogEntry } from '../../../views/reducers/index.ts'
 import { Button, IconButton, plainToast } from '../../design/index.ts'
+import { tryCopy } from '../../shared/clipboard.ts'
 import { useLogName, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import styles from './LogsPanel.module.css'
@@ -79,7 +80,7 @@ export function EntryDetails({
                   </IconButton>
                   <IconButton
                     size="sm"
-                    label={`Leave out entries with this ${name}`}
+                    label={`Exclude entries with this ${name}`}
                     onPress={() => onFilter(name, value, '-')}
                   >
                     <FilterX aria-hidden />
@@ -95,10 +96,5 @@ export function EntryDetails({
 }
 
 async function copy(text: string): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(text)
-    plainToast('Copied as the service wrote it.')
-  } catch {
-    plainToast('The clipboard is not available.')
-  }
+  plainToast((await tryCopy(text)) ? 'Copied the entry as the service wrote it.' : 'The clipboard is not available.')
 }

@@ -33,7 +33,7 @@ export function FilterBar({
         type="search"
         aria-label="Filter the logs"
         placeholder="Text, status>=500, item=cup, -health"
-        title="Filter by any word or field. A minus before a word leaves out entries that contain it; `or` between two words finds entries with either."
+        title="Filter by any word or field. A minus before a word excludes entries that contain it; `or` between two words finds entries with either."
         value={filter}
         onChange={(event) => filterLogs(event.target.value)}
       />

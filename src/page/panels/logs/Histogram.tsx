@@ -3,6 +3,7 @@ import { useId, useRef, useState, type MouseEvent } from 'react'
 import type { Ns } from '../../../lib/time.ts'
 import { clockText, countText, growingHistogram, HISTOGRAM_LEVELS, numberText } from '../../../views/reducers/index.ts'
 import type { Histogram as Counted, Level, LogEntry } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import { IconButton } from '../../design/index.ts'
 import { LEVEL_WORDS } from './levels.tsx'
 import styles from './LogsPanel.module.css'
@@ -125,16 +126,7 @@ function Numbers({ counted: { width, counts }, onMoment }: { counted: Counted; o
   return (
     <div className={styles.numbers} role="region" aria-label="Entries over time" tabIndex={0}>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">From</th>
-            {levels.map((i) => (
-              <th key={i} scope="col">
-                {titleOf(HISTOGRAM_LEVELS[i]!)}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeads titles={['From', ...levels.map((i) => titleOf(HISTOGRAM_LEVELS[i]!))]} />
         <tbody>
           {columns.map((column) => (
             <tr key={column}>

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import { shareText, whoText } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import { describeProcessState } from './process-states.ts'
 import { useAtPace } from '../parts/use-at-pace.ts'
 import { describeFleet } from './Fleet.tsx'
@@ -17,14 +18,7 @@ export const MapTable = memo(
       <div className="visually-hidden">
         <table>
           <caption>Services</caption>
-          <thead>
-            <tr>
-              <th scope="col">Service</th>
-              <th scope="col">State</th>
-              <th scope="col">Starts</th>
-              <th scope="col">Faults</th>
-            </tr>
-          </thead>
+          <ColumnHeads titles={['Service', 'State', 'Starts', 'Faults']} />
           <tbody>
             {picture.nodes
               .filter((n) => !n.outsider)
@@ -44,16 +38,7 @@ export const MapTable = memo(
         </table>
         <table>
           <caption>Links, in the last 10 seconds</caption>
-          <thead>
-            <tr>
-              <th scope="col">From</th>
-              <th scope="col">To</th>
-              <th scope="col">Traffic</th>
-              <th scope="col">Failed</th>
-              <th scope="col">In flight</th>
-              <th scope="col">Faults</th>
-            </tr>
-          </thead>
+          <ColumnHeads titles={['From', 'To', 'Traffic', 'Failed', 'In flight', 'Faults']} />
           <tbody>
             {picture.links.map((l) => (
               <tr key={l.id}>

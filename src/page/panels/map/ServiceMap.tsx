@@ -24,6 +24,7 @@ const Dots = lazyOptional(() => import('./Dots.tsx'))
 const SNUG = { low: 112, share: 0.28 }
 /** The room of a map whose size is not known. */
 const UNSEEN = { width: 4000, height: 4000 }
+const BEFORE_RUN = { events: [], count: 0, now: 0 }
 
 /**
  * The lab at the moment in view: services, the links between them, requests on their way, and active faults. Lines and
@@ -45,7 +46,10 @@ interface ServiceMapProps {
 function Drawing({ snug = false }: ServiceMapProps) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useSize(frame)
-  const moment = useMoment()
+  const viewed = useMoment()
+  // [K42] A run that was lost with its sandbox has no hash, and its log does not say that its services have ended.
+  const isLost = useRun((run) => run.summary?.hash === '')
+  const moment = isLost && viewed.live ? { ...viewed, ...BEFORE_RUN } : viewed
   const lab = useRun((run) => run.lab)
   const state = useView(topology, moment)
   const armed = useView(faults, moment)

@@ -1,5 +1,6 @@
 import type { ModelCard, ModelField } from '../../../contract/model-card.ts'
 import { countText } from '../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../design/ColumnHeads.tsx'
 import styles from './models.module.css'
 import { capitaliseFirst, createUnitFormatter } from './model-text.ts'
 
@@ -67,12 +68,7 @@ function Values({ title, fields }: { title: string; fields: readonly ModelField[
   if (fields.length === 0) return null
   return (
     <table className={styles.table}>
-      <thead>
-        <tr>
-          <th scope="col">{title}</th>
-          <th scope="col">Trained on</th>
-        </tr>
-      </thead>
+      <ColumnHeads titles={[title, 'Trained on']} />
       <tbody>
         {fields.map((field) => (
           <tr key={field.name}>

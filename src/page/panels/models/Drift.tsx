@@ -53,7 +53,7 @@ export function Drift({
         <>
           <p className={styles.note}>
             <Badge meaning={meaning}>{word}</Badge>
-            {` ${most.name} has moved most: ${indexText(most.psi)}. Above ${DRIFT.some} is moderate drift, above ${DRIFT.much} is large.`}
+            {` ${most.name} has drifted most: ${indexText(most.psi)}. Above ${DRIFT.some} is moderate drift, above ${DRIFT.much} is large.`}
           </p>
           {isDrawable(lines) && (
             <RangeChart

@@ -88,7 +88,7 @@ export function ModelSection({ model, moment }: { model: ModelView; moment: Mome
       </div>
       <Versions model={model} range={range} moment={moment} shown={shown} onChoose={choose} />
       {active.length === 0 && (
-        <p className={styles.note}>No predictions yet. Run the lab and send requests to see how good they are.</p>
+        <p className={styles.note}>No predictions yet. Run the lab and send requests to measure their accuracy.</p>
       )}
       {charts.map(({ title, lines, format }) => (
         <div key={title} className={styles.chart}>
@@ -107,9 +107,9 @@ export function ModelSection({ model, moment }: { model: ModelView; moment: Mome
       ))}
       {active.length > 1 && isDrawable(linesOf(shares)) && (
         <div className={styles.chart}>
-          <h3>Which version answers</h3>
+          <h3>Which version responds</h3>
           <RangeChart
-            label={`${model.name}: which version answers`}
+            label={`${model.name}: which version responds`}
             isTable={isTable}
             times={times}
             lines={stacked(linesOf(shares))}

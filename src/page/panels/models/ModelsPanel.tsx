@@ -87,7 +87,7 @@ const NoPredictions = () => (
   <NothingYet
     icon={<BrainCircuit />}
     title="No predictions yet"
-    meanwhile="They appear here when a service runs a model."
+    meanwhile="Predictions appear here when a service runs a model."
   >
     Run the lab and send requests to see what its models predict.
   </NothingYet>

@@ -56,9 +56,7 @@ export function Versions({
                     {version.label || 'unversioned'}
                   </button>
                 </th>
-                <td
-                  title={isShadow ? 'It runs alongside another version, and its predictions are not used.' : undefined}
-                >
+                <td title={isShadow ? 'This version runs alongside another. Its predictions are not used.' : undefined}>
                   {rows === 0 ? '–' : isShadow ? 'shadow' : shareText(share ?? 0)}
                 </td>
                 <td>{rows === 0 ? '–' : Number(perSecond.toPrecision(2))}</td>

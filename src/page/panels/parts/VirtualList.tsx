@@ -258,3 +258,11 @@ function useScrolling(): (element: HTMLElement) => void {
     timer.current = window.setTimeout(() => element.removeAttribute('data-scrolling'), SCROLLING)
   }
 }
+
+/** The item to which a key moves the selection from index `at` (-1 for none); undefined for any other key. */
+export function indexAfterKey(key: string, at: number, length: number): number | undefined {
+  const [last, page] = [length - 1, 12]
+  const up = at < 0 ? last : at - 1
+  const to = { ArrowDown: at + 1, ArrowUp: up, Home: 0, End: last, PageDown: at + page, PageUp: at - page }[key]
+  return to === undefined ? undefined : Math.max(0, Math.min(last, to))
+}

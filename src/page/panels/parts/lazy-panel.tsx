@@ -22,13 +22,12 @@ export function lazyPanel<Props extends object = object>(
   return {
     Panel: function Later(props) {
       // It stays the same component while it is shown, so that it keeps its state.
-      const [Ready] = useState(() => ready)
-      return Ready === null ? (
+      const [Shown] = useState(() => ready ?? Loaded)
+      // A panel whose code has loaded may still wait for its store, which must not hide the rest of the page.
+      return (
         <Suspense fallback={<Skeleton label={label} />}>
-          <Loaded {...props} />
+          <Shown {...props} />
         </Suspense>
-      ) : (
-        <Ready {...props} />
       )
     },
     preload: () => void fetch().catch(() => {}),

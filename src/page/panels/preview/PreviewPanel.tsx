@@ -106,7 +106,7 @@ export function PreviewPanel() {
           <EmptyState
             tone="failed"
             icon={<Globe />}
-            title="The page has gone elsewhere"
+            title="The page was redirected"
             action={
               <Button
                 size="sm"

@@ -198,7 +198,7 @@ export function createBrowser(
         const size = Object.entries(items).reduce((sum, [key, value]) => sum + key.length + value.length, 0)
         if (shown?.kind !== 'page') return
         if (size <= MAX_KEPT) siteOf(shown.url)[area] = items
-        else state().noted(`${area}Storage is full: the preview keeps 5 million characters per site.`)
+        else state().noted(`${area}Storage is full: the preview stores at most 5 million characters per site.`)
       },
     }
   })

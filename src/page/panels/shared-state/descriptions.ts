@@ -3,7 +3,7 @@
  * faults loads only with the panels that need it.
  */
 export const FAULT_DESCRIPTIONS = {
-  latency: 'Everything on the link takes longer.',
+  latency: 'Delays all traffic on the link.',
   loss: 'Some packets are lost. TCP retransmits them, waiting longer each time.',
   partition: 'A network partition: packets are dropped, and callers wait until they time out.',
   down: 'Refuses new connections and closes open ones.',

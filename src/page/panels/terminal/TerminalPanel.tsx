@@ -1,4 +1,5 @@
 import { use, useEffect, useRef, useState, useEffectEvent, type KeyboardEvent } from 'react'
+import { flushSync } from 'react-dom'
 import { useStore } from 'zustand/react'
 import { useLessonStores, useRun, type LessonStores } from '../../lab/index.ts'
 import type { TerminalLine, TerminalStore } from '../../lab/stores/terminal-state.ts'
@@ -34,9 +35,11 @@ export function TerminalPanel() {
   // Learners who open the terminal want to type, and may have started before it loaded. On a touch screen, the keyboard
   // would cover the terminal.
   const onOpen = useEffectEvent(() => {
-    if (!isTouch && !isTabKeyboardFocused()) input.current?.focus()
     const typed = takeTyping('terminal')
-    if (typed !== null) void enterAll(terminal.getState().enter, typed).then(onChange)
+    // Typing makes a tab that was clicked look as if the keyboard had reached it.
+    if (typed !== null || (!isTouch && !isTabKeyboardFocused())) input.current?.focus()
+    // The next key must find the text in the field.
+    if (typed !== null) void enterAll(terminal.getState().enter, typed).then((rest) => flushSync(() => onChange(rest)))
   })
   useEffect(() => onOpen(), [])
 

@@ -53,11 +53,13 @@ function Present() {
   const stoppedAt = useRun((state) =>
     state.clock.stoppedAt === undefined ? undefined : state.events[state.clock.stoppedAt],
   )
+  const isLent = useRun((state) => state.clock.isLent)
   const speed = useSpeedWords()
   const describe = useEventWords(status === 'paused')?.describeEvent
-  if (status === 'paused') {
-    const words =
-      stoppedAt !== undefined
+  if (status === 'paused' || isLent) {
+    const words = isLent
+      ? 'paused for the checks'
+      : stoppedAt !== undefined
         ? `Stopped: ${whoText(stoppedAt.process)} ${describe?.(stoppedAt) ?? ''}`
         : did === undefined
           ? idle

@@ -68,7 +68,7 @@ export const Transport = memo(function Transport({ live, isOfCheck }: { live: bo
             className={styles.speed}
             aria-pressed={samePace(chosen, speed)}
             aria-label={`${title}: ${name}`}
-            title={status === 'paused' ? `${name}, once it continues` : name}
+            title={status === 'paused' ? `${name}, once the lab resumes` : name}
             onClick={() => run.getState().setSpeed(speed)}
           >
             {title}

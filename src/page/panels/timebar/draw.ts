@@ -252,24 +252,13 @@ function drawMarks(ctx: CanvasRenderingContext2D, width: number, model: Scene, c
     ctx.closePath()
     ctx.fill()
   }
-  row(
-    rows.start,
-    colours.healthy,
-    path([
-      [-4, 8],
-      [0, 1],
-      [4, 8],
-    ]),
-  )
-  row(
-    rows.restart,
-    colours.healthy,
-    path([
-      [-4, 8],
-      [0, 1],
-      [4, 8],
-    ]),
-  )
+  const triangle = path([
+    [-4, 8],
+    [0, 1],
+    [4, 8],
+  ])
+  row(rows.start, colours.healthy, triangle)
+  row(rows.restart, colours.healthy, triangle)
   row(
     rows.stop,
     colours.soft,

@@ -19,12 +19,14 @@ export function BarsLayer({
   now,
   path,
   times,
+  colourOf,
 }: {
   rows: readonly Row[]
   rowHeight: number
   now: Ns
   path: readonly PathSegment[]
   times: Times
+  colourOf(this: void, process: string): string
 }) {
   const [whole, track, canvas] = [
     useRef<HTMLDivElement>(null),
@@ -40,7 +42,8 @@ export function BarsLayer({
     // A new axis arrives in the same frame, right after its rows. Wait for both before drawing.
     queueMicrotask(() => {
       const ctx = isLatest && width > 0 && canvas.current !== null ? prepareCanvas(canvas.current, room, height) : null
-      if (ctx !== null) drawRows(ctx, { rows, rowHeight, left: room - width, width, range, now, path }, colours)
+      if (ctx !== null)
+        drawRows(ctx, { rows, rowHeight, left: room - width, width, range, now, path, colourOf }, colours)
     })
     return () => {
       isLatest = false

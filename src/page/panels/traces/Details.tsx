@@ -59,7 +59,9 @@ export function Details({
         <p className={styles.hint}>This request made more than 1,000 round trips in a row. The rest are not shown.</p>
       )}
       {span.exported !== null && (
-        <p className={styles.hint}>{span.to} exported a span for it (OpenTelemetry): the line above the bar.</p>
+        <p className={styles.hint}>
+          {span.to} exported an OpenTelemetry span for this request, which is drawn as a line above the bar.
+        </p>
       )}
       {span.exported?.isCutOff && (
         <p className={styles.hint}>
@@ -108,9 +110,9 @@ export function Details({
 async function copy(span: Span, events: readonly LabEvent[]): Promise<void> {
   const event = span.sentSeq === null ? undefined : events[span.sentSeq]
   if (event?.kind !== 'http.request')
-    return plainToast('This request has not arrived anywhere, so the log does not have it.')
+    return plainToast('This request cannot be copied, because it never reached a service and so was not recorded.')
   if (new TextEncoder().encode(event.body.text).length < event.body.size)
-    return plainToast('Its body is longer than the log keeps (16 KiB), so the command would not be the same request.')
+    return plainToast('This request cannot be copied, because only the first 16 KiB of its body were recorded.')
   try {
     await navigator.clipboard.writeText(toCurlCommand(event))
     plainToast('Copied. The lab\u2019s terminal can run it too.')

@@ -40,7 +40,7 @@ export const FilterField = memo(function FilterField({
           aria-invalid={error !== ''}
           {...(error === '' ? {} : { 'aria-describedby': id })}
           placeholder="status>=500 duration>1s orders"
-          title="By status, duration, path, method and service, or by any word. `or` between two words finds either; a minus before one leaves it out."
+          title="Filter by status, duration, path, method, service or any word. Write `or` between two terms to match either, or a minus sign before a term to exclude it."
           value={text}
           onChange={(event) => onChange(event.target.value)}
         />

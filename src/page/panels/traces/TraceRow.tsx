@@ -15,6 +15,7 @@ interface TraceRowProps {
   kind: Span['kind']
   from: string
   to: string
+  colour: string
   what: string
   result: string
   meaning: Meaning | null
@@ -37,6 +38,7 @@ export const TraceRow = memo(
     kind,
     from,
     to,
+    colour,
     what,
     result,
     meaning,
@@ -61,7 +63,10 @@ export const TraceRow = memo(
         {/* With spaces between them, the words are also the row's name for a screen reader. */}
         <span className={styles.name} style={{ paddingLeft: computeLabelOffset(depth, meaning) }}>
           <b className={meaning === null ? undefined : styles[meaning]}>{result}</b>{' '}
-          {kind === 'message' && <Mail aria-hidden />} <span className={styles.callee}>{depth > 0 ? to : ''}</span>{' '}
+          {kind === 'message' && <Mail aria-hidden />}{' '}
+          <span className={styles.callee} style={{ borderColor: colour }}>
+            {depth > 0 ? to : ''}
+          </span>{' '}
           <span className={styles.what}>{what}</span>{' '}
         </span>
         <span className={styles.took}>{took}</span>

@@ -1,17 +1,27 @@
 import { ChartNoAxesGantt } from 'lucide-react'
 import { useMemo, useState, type KeyboardEvent } from 'react'
 import { useLessonStores, useUi } from '../../lab/index.ts'
-import { criticalPath, faults, timeline, traces, type Span, type TracesView } from '../../../views/reducers/index.ts'
+import {
+  criticalPath,
+  faults,
+  timeline,
+  topology,
+  traces,
+  type Span,
+  type TracesView,
+} from '../../../views/reducers/index.ts'
 import { EmptyState } from '../../design/index.ts'
 import { useLogName, useMoment, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { useRowHeight } from '../parts/row-height.ts'
+import { useColours } from '../parts/colours.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
 import { Axis, Background } from './Axis.tsx'
 import { BarsLayer } from './BarsLayer.tsx'
 import { Details } from './Details.tsx'
 import { FilterField } from './FilterField.tsx'
 import { rowAt, type Row } from './rows.ts'
+import { assignServiceColours, SERVICE_COLOURS } from './service-colours.ts'
 import { useTimes } from './times.ts'
 import { isOnFold } from './row-markers.ts'
 import { rowId, TraceRow } from './TraceRow.tsx'
@@ -42,6 +52,7 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
   const { now } = moment
   const view = useWholeView(traces, moment)
   const known = { traces: view, faults: useWholeView(faults, moment), timeline: useWholeView(timeline, moment), now }
+  const colourOf = assignServiceColours(useWholeView(topology, moment), Object.values(useColours(SERVICE_COLOURS)))
   const { ui } = useLessonStores()
   const selected = useUi(({ traced }) => (traced?.log === log ? traced.span : null))
   /** The request that was last selected in this list. Any other was asked for by a link. */
@@ -107,7 +118,7 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
             (text.trim() !== '' || zoomed !== null ? (
               <EmptyState icon={<ChartNoAxesGantt />} title="No results">
                 {text.trim() === ''
-                  ? 'No request was in flight in the part of the run that the time bar shows.'
+                  ? 'No request was in progress in the time range that is selected on the time bar.'
                   : 'Clear the filter above.'}
               </EmptyState>
             ) : (
@@ -118,7 +129,7 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
           <div className={styles.list} hidden={places.length === 0}>
             <Background times={times} faults={known.faults} now={now} />
             <VirtualList
-              label="Requests, each above those that it caused"
+              label="Requests, with the calls that each caused"
               role="tree"
               items={places}
               height={() => rowHeight}
@@ -143,6 +154,7 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
                     kind={span.kind}
                     from={span.from}
                     to={span.to}
+                    colour={colourOf(span.to)}
                     what={whatText(span)}
                     result={resultWord(span, now)}
                     meaning={meaningAt(span, now)}
@@ -154,7 +166,14 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
                 )
               }}
               over={(begin, end) => (
-                <BarsLayer rows={rowsBetween(begin, end)} rowHeight={rowHeight} now={now} path={path} times={times} />
+                <BarsLayer
+                  rows={rowsBetween(begin, end)}
+                  rowHeight={rowHeight}
+                  now={now}
+                  path={path}
+                  times={times}
+                  colourOf={colourOf}
+                />
               )}
             />
           </div>

@@ -28,14 +28,15 @@ export interface Scene {
   now: Ns
   /** The critical path of the selected request. */
   path: readonly PathSegment[]
+  colourOf(process: string): string
 }
 
 /** The minimum width (px) of a visible bar. */
 const MIN_BAR_WIDTH = 2
 
 /**
- * Draws each request as a bar from sent to answered. Shapes distinguish the parts, not only colours: filled, framed,
- * hatched, with a line above or below.
+ * Draws each request as a bar from sent to answered, in the colour of the service that handles it. Shapes distinguish
+ * the parts: filled, framed, hatched, with a line above or below.
  */
 export function drawRows(ctx: CanvasRenderingContext2D, scene: Scene, colours: Colours): void {
   const middleOf = (i: number) => (i + 0.5) * scene.rowHeight
@@ -68,7 +69,7 @@ class Bar {
       ownWork(span, now).map(({ from, to }) => ({ from, to: Math.min(to, end) })),
       -3,
       6,
-      hasFailed ? this.#colours.failed : this.#colours.work,
+      hasFailed ? this.#colours.failed : this.#scene.colourOf(span.to),
     )
     const locked = lockWait(span, now)
     if (locked) this.#each([locked], -3, 6, this.#colours.degraded)
@@ -94,7 +95,7 @@ class Bar {
 
   /** Draws the bar from sent to answered. Returns whether the work in it is shown as failed. */
   #whole(span: Span, end: Ns): boolean {
-    const { failed, idle, work, accent, surface } = this.#colours
+    const { failed, work, accent, surface } = this.#colours
     const [x, width] = this.#across({ from: span.start, to: end })
     const outcome = outcomeAt(span, this.#scene.now)
     this.#rect(x, width, -6, 12, surface)
@@ -107,8 +108,8 @@ class Bar {
       this.#rect(x + width - 2, 2, -6, 12, accent)
       return false
     }
-    this.#ctx.globalAlpha = outcome === 'ok' ? 0.7 : 0.45
-    this.#rect(x, width, -6, 12, outcome === 'ok' ? idle : failed)
+    this.#ctx.globalAlpha = 0.45
+    this.#rect(x, width, -6, 12, outcome === 'ok' ? this.#scene.colourOf(span.to) : failed)
     this.#ctx.globalAlpha = 1
     if (outcome === 'gave up') this.#rect(x + width - 3, 3, -6, 12, failed)
     return outcome === 'failed'

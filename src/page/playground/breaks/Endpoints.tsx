@@ -1,13 +1,13 @@
+import { hasSucceeded } from '../../../contract/reach.ts'
 import type { Reach } from '../../../contract/workload.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { Mark, type Meaning } from '../../design/index.ts'
-import { hasSucceeded } from './verdict.ts'
 import styles from './Breaks.module.css'
 
 const RESULTS: Record<Reach['result'], { meaning: Meaning; before: string }> = {
   failed: { meaning: 'failed', before: '' },
   reached: { meaning: 'healthy', before: '' },
-  once: { meaning: 'healthy', before: 'Only before the faults: ' },
+  once: { meaning: 'healthy', before: 'Sent only before the faults: ' },
   skipped: { meaning: 'degraded', before: 'Not sent: ' },
 }
 const ORDER = Object.keys(RESULTS)

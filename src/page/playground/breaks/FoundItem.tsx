@@ -12,16 +12,16 @@ import styles from './Breaks.module.css'
 /** What usually lies behind each kind of failure, if a fault has caused it. */
 const ADVICE: Partial<Record<Finding['rule'], string>> = {
   unhandled: 'Status 500 means that an exception went unhandled. Catch it, then retry or respond with 503.',
-  ended: 'Handle the error in its log, or give the service a restart policy.',
-  down: 'Its log shows what it is waiting for.',
+  ended: 'Handle the error shown in the service’s log, or give the service a restart policy.',
+  down: 'The service’s log shows what it is waiting for.',
   unanswered: 'Look for a call without a timeout.',
   recovery: 'Look for a broken connection that is never replaced.',
 }
 const RETRIED: Record<NonNullable<ProjectFailure['retried']>, string> = {
-  trying: 'Trying it on your current code…',
-  gone: 'Fixed: the same faults no longer break it.',
+  trying: 'Repeating the run with your current code…',
+  gone: 'Fixed: the same faults no longer cause this failure.',
   changed: 'This failure is gone, but the same run now fails in another way.',
-  still: 'It still fails.',
+  still: 'The run still fails.',
 }
 
 /** One failure. `isStale`: the files have changed since it was found. */
@@ -112,7 +112,7 @@ export function FoundItem({
         {drawn.length > 0 && finding.trial.rest === undefined && (
           <span className={styles.soft}>
             Seen in {countText(count, 'run')}
-            {!isShortest && ', not shortened yet'}
+            {!isShortest && ', not yet reduced to the fewest steps'}
           </span>
         )}
       </div>

@@ -51,7 +51,7 @@ function Section({ breaks }: { breaks: BreaksStore }) {
           {isSearching ? 'Stop searching' : 'Find what breaks'}
         </Button>
       </div>
-      {!isUsed && <p className={styles.soft}>Aimed faults find what your checks miss.</p>}
+      {!isUsed && <p className={styles.soft}>“Find what breaks” injects faults to expose bugs your checks miss.</p>}
       <SetUpForm breaks={breaks} isEditable={isEditable} />
       <SearchReport breaks={breaks} />
     </section>

@@ -17,11 +17,11 @@ const PHASES: Record<BreaksState['phase'], string> = {
   checking: 'Running your checks',
   starting: 'Starting your services',
   searching: 'Searching',
-  shrinking: 'Shortening a failing run',
+  shrinking: 'Reducing a failing run to the fewest steps',
 }
 const SOURCES: Record<SwarmPlan['sources'][number], string> = {
   file: 'swarm.yaml',
-  sent: 'what you have sent',
+  sent: 'the requests that you have sent',
   checks: 'your checks',
   openapi: 'the services’ OpenAPI descriptions',
   source: 'the routes in the services’ code',
@@ -43,7 +43,7 @@ export function SearchReport({ breaks }: { breaks: BreaksStore }) {
     <>
       <p role="status" className={status === 'idle' ? 'visually-hidden' : styles.verdict}>
         {(isOver || found.length > 0) && <Mark meaning={isFixed ? 'healthy' : meaningOf(state)} size={10} />}
-        {isFixed ? 'None of these failures occurs any more. Search again for more.' : verdictOf(state)}
+        {isFixed ? 'None of these failures occurs any more. Search again to look for others.' : verdictOf(state)}
       </p>
       {status === 'searching' && (
         <div className={styles.progress}>
@@ -113,7 +113,7 @@ function Tried({
       <summary>What was tried: {counts}</summary>
       <p>
         {requests.size === 0
-          ? 'No request was sent, because none was found. Send one yourself, then search again.'
+          ? 'The search found no request to send. Send one yourself, then search again.'
           : `Requests, from ${LIST.format(sources.map((source) => SOURCES[source]))}: ${[...requests].join(', ')}.`}
       </p>
       {notes.map((note) => (
@@ -128,7 +128,7 @@ function Tried({
           {scenario.unhandled ? 'status 500 or ' : ''}no response.{' '}
           {scenario.invariants.length === 0
             ? 'Wrong or lost data goes unnoticed unless a check or an invariant in swarm.yaml looks for it.'
-            : `It also fails if it breaks an invariant in swarm.yaml.`}
+            : `A run also fails if it violates an invariant in swarm.yaml.`}
         </p>
       )}
     </details>

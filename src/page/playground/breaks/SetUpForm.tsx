@@ -1,15 +1,15 @@
 import { useState } from 'react'
 import { getFileText } from '../../../contract/files.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
+import { CodeField } from '../../panels/parts/CodeField.tsx'
 import type { BreaksStore, SetUp } from './stores/state.ts'
 import { useWorkspace } from '../../lab/index.ts'
 import { Button } from '../../design/index.ts'
-import { Field, fieldStyles } from '../../panels/parts/fields.tsx'
 import styles from './Breaks.module.css'
 
 const FIELDS = [
-  { name: 'before', label: 'Commands before the start, as SERVICE COMMAND', example: 'api alembic upgrade head' },
-  { name: 'setup', label: 'Requests after the start, as METHOD URL BODY', example: 'GET http://api:8000/createdb' },
+  { name: 'before', label: 'Commands before start-up, as SERVICE COMMAND', example: 'api alembic upgrade head' },
+  { name: 'setup', label: 'Requests after start-up, as METHOD URL BODY', example: 'GET http://api:8000/createdb' },
   { name: 'headers', label: 'Headers for every request', example: 'Authorization: Bearer abc' },
 ] as const
 
@@ -24,30 +24,25 @@ export function SetUpForm({ breaks, isEditable }: { breaks: BreaksStore; isEdita
     setNews('')
     setUp().then(setDraft, fail)
   }
-  const save = (given: SetUp) => saveSetUp(given).then(() => setNews('Saved. The next search uses it.'), fail)
+  const save = (given: SetUp) => saveSetUp(given).then(() => setNews('Saved. The next search uses this set-up.'), fail)
   return (
     <details className={styles.setUp} onToggle={({ currentTarget }) => (currentTarget.open ? load() : setDraft(null))}>
       <summary>Set-up for the search</summary>
       {draft !== null && (
         <div className={styles.fields}>
           {FIELDS.map(({ name, label, example }) => (
-            <Field key={name} label={label}>
-              {(id) => (
-                <textarea
-                  id={id}
-                  className={`${fieldStyles.input} ${fieldStyles.mono}`}
-                  rows={2}
-                  spellCheck={false}
-                  autoCapitalize="none"
-                  placeholder={example}
-                  value={draft[name]}
-                  onChange={({ target }) => {
-                    setNews('')
-                    setDraft({ ...draft, [name]: target.value })
-                  }}
-                />
-              )}
-            </Field>
+            <CodeField
+              key={name}
+              label={label}
+              rows={2}
+              autoCapitalize="none"
+              placeholder={example}
+              value={draft[name]}
+              onChange={({ target }) => {
+                setNews('')
+                setDraft({ ...draft, [name]: target.value })
+              }}
+            />
           ))}
           <Button size="sm" isDisabled={!isEditable} onPress={() => void save(draft)}>
             {file === undefined ? 'Save as swarm.yaml' : 'Save in swarm.yaml'}

@@ -1,4 +1,4 @@
-import type { Reach } from '../../../contract/workload.ts'
+import { isHopeless } from '../../../contract/reach.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { isNoBug, type BreaksState } from './stores/state.ts'
 import type { Meaning } from '../../design/index.ts'
@@ -7,14 +7,8 @@ type Search = Pick<BreaksState, 'status' | 'found' | 'runs' | 'plan'>
 
 const countBugs = ({ found }: Search): number => found.filter(({ finding }) => !isNoBug(finding)).length
 
-export const hasSucceeded = ({ result }: Reach): boolean => result === 'reached' || result === 'once'
-
-/** [E21] If no request succeeds, the search has nothing to aim its faults at. */
-function failsWithoutFaults({ found, plan }: Search): boolean {
-  const reach = plan?.reach ?? []
-  const isDead = reach.some(({ result }) => result === 'failed') && !reach.some(hasSucceeded)
-  return isDead || found[0]?.finding.drawn.length === 0
-}
+const failsWithoutFaults = ({ found, plan }: Search): boolean =>
+  isHopeless(plan?.reach ?? []) || found[0]?.finding.drawn.length === 0
 
 export function meaningOf(search: Search): Meaning {
   const { found, runs, plan } = search
@@ -26,9 +20,9 @@ export function meaningOf(search: Search): Meaning {
 export function verdictOf(search: Search): string {
   const { status, found, runs } = search
   const bugs = countBugs(search)
-  const advice = `${countText(found.length - bugs, 'response')} could be better`
+  const advice = `${countText(found.length - bugs, 'response')} with status 500 could be handled better`
   if (status === 'idle') return ''
-  if (failsWithoutFaults(search)) return 'Your project fails without any fault.'
+  if (failsWithoutFaults(search)) return 'Your project fails even when no fault is injected.'
   if (bugs > 0) return `Found ${countText(bugs, 'way')} to break it${bugs < found.length ? `, and ${advice}` : ''}.`
   if (found.length > 0) return `${status === 'searching' ? 'No bug so far' : 'Found no bug'}, but ${advice}.`
   if (status === 'searching') return 'No failure so far.'

@@ -35,7 +35,7 @@ async function extrasOf({ lesson, tryOut }: LessonStores): Promise<Files> {
   if (!lesson.milestone || !tryOut) return {}
   plainToast('Running your services to draw their architecture…')
   try {
-    return await (await import('../../lesson/stores/milestones.ts')).repositoryFiles(lesson, tryOut)
+    return await (await import('./repository.ts')).repositoryFiles(lesson, tryOut)
   } catch (error) {
     toast(`The download has no diagram, because your services did not run. ${getErrorMessage(error)}`, 'degraded')
     return {}
@@ -48,4 +48,4 @@ const withoutDocker = (files: Files): string =>
   Object.keys(files).some((path) => /^template\.(ya?ml|json)$/.test(path)) &&
   !Object.keys(files).some((path) => /compose\.ya?ml$/.test(path))
     ? 'Downloaded. This project has no Compose file: run it with “sam build && sam local start-api”.'
-    : 'Downloaded as it is. To get the files for Docker as well, fix the problems that stop the lab from starting.'
+    : 'Downloaded without the files for Docker. To get them, fix the problems that stop the lab from starting.'

@@ -35,17 +35,13 @@ function OpenFolder({ title, folder, choose }: { title: string; folder(): Promis
         <Message
           title="The folder could not be opened"
           icon={<FolderX />}
+          onRetry={again}
           action={
-            <>
-              <Button variant="primary" onPress={again}>
-                Try again
+            choose && (
+              <Button variant="primary" onPress={choose}>
+                Choose another folder
               </Button>
-              {choose && (
-                <Button variant="primary" onPress={choose}>
-                  Choose another folder
-                </Button>
-              )}
-            </>
+            )
           }
         >
           {withManualLinks(error.message)}
@@ -149,7 +145,7 @@ function ChosenFolder({ anew }: { anew: boolean }) {
     >
       <p>
         A folder with a compose.yaml and its services runs here like a lesson’s lab. Your edits are saved to the folder,
-        and changes from other editors appear here. Nothing leaves this machine.
+        and changes from other editors appear here. Nothing leaves your computer.
       </p>
       {problem !== '' && <p role="alert">{problem}</p>}
     </Message>

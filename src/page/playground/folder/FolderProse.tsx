@@ -1,40 +1,26 @@
-import { useMemo, useState, type MouseEvent } from 'react'
+import { useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { findLabFile } from '../../../contract/lab.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
+import { ProjectText } from '../ProjectText.tsx'
 import { findNestedProjects } from './stores/nested-projects.ts'
-import { useLessonStores, useRun, useWorkspace, type OpenFolder } from '../../lab/index.ts'
+import { useRun, useWorkspace, type OpenFolder } from '../../lab/index.ts'
 import { ProjectChecks } from '../breaks/ProjectChecks.tsx'
 import { Button } from '../../design/index.ts'
 import { AddSection } from '../add/AddSection.tsx'
 import { ClusterSection } from '../ClusterSection.tsx'
 import { PackagesSection } from '../packages/PackagesSection.tsx'
 import { Sections } from '../../lesson/LessonText.tsx'
-import { OpeningHeading } from '../../lesson/OpeningHeading.tsx'
-import { PANE_ATTRIBUTE } from '../../workbench/panes.ts'
-import { followProseLink } from '../../lesson/prose-links.ts'
 import { useReadme } from '../use-readme.ts'
 import styles from '../../design/Prose.module.css'
 
 /** The text beside a folder's code: its README, and what can be done with the folder here. */
 export function FolderProse({ folder }: { folder: OpenFolder }) {
-  const stores = useLessonStores()
   const sections = useReadme()
   const hasLab = useWorkspace((workspace) => findLabFile(workspace.files) !== undefined)
-  const onClick = (event: MouseEvent<HTMLElement>) => {
-    const link = event.target instanceof Element ? event.target.closest('a') : null
-    if (link !== null && followProseLink(link, stores)) event.preventDefault()
-  }
   return (
-    <article
-      className={styles.prose}
-      onClick={onClick}
-      tabIndex={-1}
-      aria-label={`About ${folder.name}`}
-      {...{ [PANE_ATTRIBUTE]: 'prose' }}
-    >
-      <OpeningHeading title={folder.name} />
+    <ProjectText name={folder.name}>
       <Facts folder={folder} />
       <ClusterSection />
       {hasLab && <AddSection />}
@@ -54,7 +40,7 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
           </section>
         </details>
       )}
-    </article>
+    </ProjectText>
   )
 }
 
@@ -111,7 +97,7 @@ function NoLab({ folder }: { folder: OpenFolder }) {
           {labs.length > 3 && `, or one of ${labs.length - 3} more`} itself to run it.
         </p>
       )}
-      <p>There is no compose.yaml {labs.length > 0 ? 'here' : 'yet'} to say what runs.</p>
+      <p>There is no compose.yaml {labs.length > 0 ? 'here' : 'yet'} to define which services run.</p>
       <Button variant={labs.length > 0 ? 'secondary' : 'primary'} onPress={addFirst}>
         Add a first service
       </Button>
@@ -127,7 +113,7 @@ function WaysOn() {
     <ul>
       {isCluster ? (
         <li>
-          <b>Run</b> applies the manifests to a new cluster. Edits reach it through{' '}
+          <b>Run</b> applies the manifests to a new cluster. Apply your edits with{' '}
           <a href="#" data-kubectl="kubectl help">
             kubectl
           </a>

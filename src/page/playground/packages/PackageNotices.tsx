@@ -106,7 +106,7 @@ function Installer({
     <Notice title={`Install ${listOf(prompt.names)} from ${prompt.index}?`} actions={actions}>
       This page will download {them} and {their} dependencies
       {isStartHeld ? ', then start the lab' : live ? ', then restart the lab' : ''}. Until then, importing {them} fails
-      with “No module named”, or gives the sandbox’s version.
+      with “No module named”, or loads the sandbox’s built-in version.
     </Notice>
   )
 }
@@ -133,7 +133,7 @@ function announce({ installed, isStored }: Installation): void {
   if (installed.length === 0) return
   const names = installed.map(({ name, version }) => `${name} ${version}`)
   const named = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names
-  const warning = isStored ? '' : ' The browser did not store the download, so it lasts only until this tab closes.'
+  const warning = isStored ? '' : ' The browser could not store the download, so it is lost when this tab closes.'
   plainToast(`Installed ${listOf(named)}.${warning}`)
 }
 

@@ -102,7 +102,7 @@ function AddPackage({ packages, services }: { packages: PackagesStore; services:
       {services.length > 1 && (
         <select
           className={styles.field}
-          aria-label="Service that gets the package"
+          aria-label="Service to add the package to"
           value={service}
           onChange={(event) => setChosen(event.target.value)}
         >

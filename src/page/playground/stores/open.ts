@@ -7,6 +7,7 @@ import type { Lesson, RunLink } from '../../shared/stores/contract.ts'
 import { applyEdits } from '../../shared/stores/files.ts'
 import { toLinkBaseLesson, folderToLesson } from '../folder/stores/lesson.ts'
 import { openOwnRun } from '../../lab/stores/own-run.ts'
+import { locateMistakes } from '../../lesson/locator/stores/locate-mistakes.ts'
 import { openPackages } from '../packages/stores/packages.ts'
 import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
@@ -23,7 +24,7 @@ import { createLessonStores } from '../../lesson/stores/create-stores.ts'
 import { lazyBreaks } from '../breaks/stores/lazy-breaks.ts'
 
 const NOT_HERE =
-  'This browser has no such project. A project is stored only in the browser that created it: to open it in another one, press Share in the project and use that link.'
+  'This project was not found in this browser. A project is stored only in the browser that created it: to open it in another one, press Share in the project and use that link.'
 
 interface Playground {
   projects: Projects
@@ -57,12 +58,8 @@ export async function openProject(id: string, playground: Playground): Promise<P
   const files = () => selectServiceFiles(workspace.getState().files)
   const checks = () => selectPytestFiles(workspace.getState().files)
   const setUp = setUpForChecks(ports)
-  const own = openOwnRun(
-    workspace,
-    { lesson, files, checks, setUp, onVerdict: () => {}, locatesIn: 'project' },
-    settings,
-    ports,
-  )
+  const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
+  locateMistakes(own, 'project')
   const card = createStore<ProjectCard>()(() => about)
   const { published } = origin
   const share = async (run: RunLink | { seed: number }, options?: ShareOptions) => {

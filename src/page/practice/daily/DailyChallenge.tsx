@@ -2,7 +2,7 @@ import { useCallback, useEffect, useEffectEvent } from 'react'
 import { isInOtherTab } from '../defence/stores/defence.ts'
 import type { OpenDefence, DefenceApp } from '../defence/stores/defences.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { Item } from '../../course/stores/history.ts'
+import type { Item } from '../review/stores/history.ts'
 import { LessonLink } from '../review/LessonLink.tsx'
 import { Loaded } from '../review/Loaded.tsx'
 import review from '../review/Review.module.css'
@@ -34,7 +34,7 @@ function Defending({ defence, item: { lessonId }, onEnd }: Props & { defence: Op
   return (
     <>
       <p className={review.soft}>
-        A challenge on the code with which you passed <LessonLink id={lessonId} />.
+        A challenge on the code that you wrote for <LessonLink id={lessonId} />.
       </p>
       {at < total && <Challenges defence={defence} />}
     </>

@@ -59,7 +59,7 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, postponed, 
       )}
       {hasFuture && (
         <ul className={styles.list} aria-labelledby="ahead">
-          {more > 0 && <li>{postponed > 0 ? postponedText(postponed) : 'There is more tomorrow, if you want it.'}</li>}
+          {more > 0 && <li>{postponed > 0 ? postponedText(postponed) : 'You can review more tomorrow.'}</li>}
           {ahead.map(({ day, count, lessonIds }, place) => (
             <li key={day}>
               {place === 0 && more === 0 ? 'The next review is due on' : 'On'} {formatDay(day)}: {plural(count, 'item')}{' '}
@@ -76,10 +76,10 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, postponed, 
       )}
       <p className={styles.soft}>
         {more > 0 ? (
-          `Each day’s review stays within ${DAILY_MINUTES} minutes.`
+          `Each day’s review takes at most ${DAILY_MINUTES} minutes.`
         ) : (
           <>
-            A question that you miss in a lesson comes back here the next day. Once you have passed a lesson, you also
+            A question that you get wrong in a lesson appears here the next day. Once you have passed a lesson, you also
             get challenges on your own code{hasPulls && ', and pull requests against its solution'}.
           </>
         )}

@@ -1,9 +1,9 @@
 import { useCallback, useState, type MouseEvent, type ReactNode } from 'react'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { Grade, Item } from '../../course/stores/history.ts'
+import type { Grade, Item } from '../review/stores/history.ts'
 import { Sections } from '../../lesson/LessonText.tsx'
 import prose from '../../design/Prose.module.css'
-import { extractQuestionHtml } from '../../lesson/missed-questions.ts'
+import { extractQuestionHtml } from './missed-questions.ts'
 import { Loaded } from '../review/Loaded.tsx'
 import styles from '../review/Review.module.css'
 
@@ -37,8 +37,8 @@ export function MissedQuestion({
       <p role="status">
         {isRight !== null && (
           <>
-            {isRight ? 'Right. It will come back after a longer pause.' : 'Not this one. It will come back soon.'} It is
-            from the lesson {lesson}.
+            {isRight ? 'Correct. You will be asked again later.' : 'Incorrect. You will be asked again soon.'} This
+            question is from the lesson {lesson}.
           </>
         )}
       </p>

@@ -3,12 +3,12 @@ import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { plural } from '../../../lib/plural.ts'
 import { useAppStores, useProgress } from '../../shared/hooks.tsx'
 import type { DailyReview, ReviewApp } from './stores/daily-review.ts'
-import type { Grade, Item, Plan } from '../../course/stores/history.ts'
+import type { Grade, Item, Plan } from '../review/stores/history.ts'
 import { MINUTES } from './stores/schedule.ts'
 import type { DaySummary } from './stores/summary.ts'
 import { toLocalDay } from '../../shared/stores/progress/study-days.ts'
 import { useTitle } from '../../shared/use-title.ts'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import { useUnfinished, useWatchUnfinished } from '../../course/use-unfinished.ts'
 import { Button } from '../../design/Button.tsx'
 import { useIsAsked } from './use-is-asked.ts'
@@ -41,7 +41,7 @@ export default function ReviewPage() {
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Daily review</h1>
         {isLoaded && (
           <Loaded key={round.number} load={load}>

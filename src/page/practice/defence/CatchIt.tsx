@@ -64,8 +64,8 @@ export function CatchIt({ lab, question, draft, sending, onDraft, onAnswer }: As
             </Suspense>
           </div>
           <p className={review.soft}>
-            Your tests see only what callers see, and must also pass after a harmless change. You submit once. To leave
-            the editor, press Escape and then Tab.
+            Your tests see only what callers see, and must also pass after a harmless change. You can submit only once.
+            To leave the editor, press Escape and then Tab.
           </p>
           <div className={styles.buttons}>
             <Button

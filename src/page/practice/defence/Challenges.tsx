@@ -26,7 +26,7 @@ export function Challenges({ defence: { lab, store }, children }: { defence: Ope
     <>
       {keeping === 'refused' && (
         <p role="alert" className={review.problem}>
-          The browser’s storage for this site is full or blocked. If you reload or leave, your answers so far are lost.
+          The browser’s storage for this site is full or blocked. If you reload or leave, you will lose your answers.
         </p>
       )}
       {challenge === undefined ? (
@@ -45,8 +45,8 @@ export function Challenges({ defence: { lab, store }, children }: { defence: Ope
           onAnswer={actions.answer}
         />
       ) : mark === undefined ? (
-        <Waiting store={store} problem={problems.marking} failure="The lab could not mark your answer, which is kept.">
-          Marking your answer…
+        <Waiting store={store} problem={problems.marking} failure="Your answer is saved, but could not be graded.">
+          Grading your answer…
         </Waiting>
       ) : (
         <Revealed key={at} lab={lab} challenge={challenge} answer={answer} mark={mark}>
@@ -63,12 +63,10 @@ export function OtherTab({ store }: { store: DefenceStore }) {
   const isOutdated = keeping === 'outdated'
   return (
     <div role="alert" className={review.box}>
-      <p>
-        {isOutdated ? 'You have finished this in another tab.' : 'This is open in another tab, so it goes on there.'}
-      </p>
+      <p>{isOutdated ? 'You finished this defence in another tab.' : 'This defence is open in another tab.'}</p>
       <p className={review.buttons}>
         <Button onPress={isOutdated ? () => location.reload() : takeOver}>
-          {isOutdated ? 'Reload the page' : 'Go on here instead'}
+          {isOutdated ? 'Reload the page' : 'Continue here instead'}
         </Button>
       </p>
     </div>

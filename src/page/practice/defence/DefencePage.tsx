@@ -4,7 +4,7 @@ import { isInOtherTab } from './stores/defence.ts'
 import type { OpenDefence, DefenceApp } from './stores/defences.ts'
 import { useAppStores, useProgress } from '../../shared/hooks.tsx'
 import { useTitle } from '../../shared/use-title.ts'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import { Button } from '../../design/Button.tsx'
 import { classes } from '../../design/classes.ts'
 import { NotFound } from '../../shared/NotFound.tsx'
@@ -41,7 +41,7 @@ function OfLesson({ id }: { id: string }) {
   return (
     <>
       <CourseHeader />
-      <main className={classes(review.main, styles.main)}>
+      <main className={classes('page-column', review.main, styles.main)}>
         <div className={styles.title}>
           <h1>Defend your code</h1>
           <LessonLink id={id} />
@@ -72,8 +72,8 @@ function NoCode({ id }: { id: string }) {
           'You passed this lesson without changing any Python, so there is no code to defend.'
         ) : (
           <>
-            A defence examines the files that have passed, and this browser has none. Open <LessonLink id={id} />, and
-            check your work.
+            A defence uses the files that passed the checks, and this browser has no such files. Open{' '}
+            <LessonLink id={id} />, and check your work.
           </>
         )}
       </p>

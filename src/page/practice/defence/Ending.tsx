@@ -5,6 +5,8 @@ import { plural } from '../../../lib/plural.ts'
 import type { OpenDefence } from './stores/defences.ts'
 import { Button } from '../../design/Button.tsx'
 import { InlineCode } from '../../design/InlineCode.tsx'
+import type { LessonApp } from '../../lesson/stores/ports.ts'
+import { useAppStores, useProgress } from '../../shared/hooks.tsx'
 import review from '../review/Review.module.css'
 import { Caveats } from './Caveats.tsx'
 import styles from './DefencePage.module.css'
@@ -13,6 +15,8 @@ import { Onward } from './Onward.tsx'
 /** [DF16] The score, and how it came about. */
 export function Ending({ defence: { lab, store }, onAgain }: { defence: OpenDefence; onAgain(): void }) {
   const { challenges, marks, total } = useStore(store)
+  const passed = useProgress(({ byLesson }) => byLesson[lab.lesson.id])
+  const { due } = useAppStores<LessonApp>().followUp(lab.lesson, passed)
   const box = useRef<HTMLElement>(null)
   useEffect(() => box.current!.focus(), [])
   return (
@@ -23,7 +27,8 @@ export function Ending({ defence: { lab, store }, onAgain }: { defence: OpenDefe
       <p className={review.text}>
         The score is recorded with your progress.
         {total < CHALLENGES.short && ` Your code was too short for more than ${plural(total, 'challenge')}.`}
-        {marks.length < total && ` ${plural(total - marks.length, 'challenge')} had no mark, and earned nothing.`}
+        {marks.length < total &&
+          ` The defence ended early, so ${plural(total - marks.length, 'challenge')} could not be graded and earned no points.`}
       </p>
       <ol className={styles.marks} aria-label="Your marks">
         {marks.map(({ points, reason }, i) => (
@@ -37,7 +42,7 @@ export function Ending({ defence: { lab, store }, onAgain }: { defence: OpenDefe
         ))}
       </ol>
       <Caveats />
-      <Onward id={lab.lesson.id}>
+      <Onward id={lab.lesson.id} due={passed?.defences && due}>
         <Button onPress={onAgain}>Defend it again</Button>
       </Onward>
     </section>

@@ -13,8 +13,8 @@ export function Introduction({ id, total, onBegin }: { id: string; total: number
   return (
     <div className={styles.narrow}>
       <p className={review.text}>
-        Your files pass the checks. A defence shows how well you know them: the lab makes small changes to the lines
-        that you wrote, and sets you {plural(total, 'challenge')}, worth a point each.
+        Your files pass the checks. A defence shows how well you understand them: the lab makes small changes to the
+        lines that you wrote, and sets you {plural(total, 'challenge')}, worth a point each.
       </p>
       <dl className={styles.kinds}>
         <dt>Review it</dt>
@@ -26,7 +26,7 @@ export function Introduction({ id, total, onBegin }: { id: string; total: number
         <dd>Write tests that pass on your code, and fail on a bug that you have not seen.</dd>
       </dl>
       <p className={review.text}>
-        There is no time limit, and your own files stay as they are. Every answer is final. If you leave, you go on
+        There is no time limit, and your own files stay as they are. Every answer is final. If you leave, you can resume
         where you stopped.
       </p>
       <Caveats />

@@ -74,7 +74,7 @@ function Deciding({ question, sending: { send, isBusy }, onPredict, onAnswer }: 
       <p className={review.soft}>
         Approving a harmless change earns a point. Approving a bug, or predicting one where there is none, costs a
         point. A prediction is final, and earns a point if it is right and you then prove the bug. If several are right,
-        choose one that you can show.
+        choose one that you can prove.
       </p>
       <div className={styles.buttons}>
         <Button type="submit" variant="primary" icon={<Icon aria-hidden="true" />} aria-disabled={isBusy}>
@@ -117,7 +117,7 @@ function Proving({ lab, question, prediction, draft, sending, onDraft, onAnswer 
           Your prediction: <InlineCode text={options[prediction] ?? ''} />
         </span>
       </p>
-      <p className={review.soft}>{TWO_LABS} Undoing is free.</p>
+      <p className={review.soft}>{TWO_LABS} Undoing a move costs nothing.</p>
       <Trial
         open={open}
         first={proof}

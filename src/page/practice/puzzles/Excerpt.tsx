@@ -11,7 +11,7 @@ export function Excerpt({ path, first, last, ...rest }: ListingProps & { path: s
       <div className={styles.path}>
         <code>{path}</code>
         <Button variant="quiet" size="sm" onPress={() => setWhole(!isWhole)}>
-          {isWhole ? 'Show only what matters' : 'Show the whole file'}
+          {isWhole ? 'Show only the relevant lines' : 'Show the whole file'}
         </Button>
       </div>
       <Listing {...rest} {...(!isWhole && { first, last })} />

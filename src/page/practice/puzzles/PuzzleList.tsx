@@ -2,7 +2,7 @@ import { Check } from 'lucide-react'
 import { Link } from 'wouter'
 import type { Puzzles } from './stores/puzzles.ts'
 import { useTitle } from '../../shared/use-title.ts'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import styles from './PuzzleList.module.css'
 
 export function PuzzleList({ puzzles: { all, isSolved } }: { puzzles: Puzzles }) {
@@ -11,11 +11,11 @@ export function PuzzleList({ puzzles: { all, isSolved } }: { puzzles: Puzzles })
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
+      <main className={`page-column ${styles.main}`}>
         <h1>Puzzles</h1>
         <p className={styles.lead}>
           Each of these services passes its tests, and each has a bug. Read its code, then send requests and inject
-          faults until it shows. They take about five minutes each, and the easiest come first.
+          faults until the bug shows. Each puzzle takes about five minutes, and the easiest come first.
         </p>
         {solved > 0 && (
           <p className={styles.count}>

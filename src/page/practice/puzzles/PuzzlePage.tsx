@@ -8,7 +8,7 @@ import type { Bench } from '../trial/stores/bench.ts'
 import type { Puzzles } from './stores/puzzles.ts'
 import { playPuzzle } from './stores/puzzle-play.ts'
 import { useTitle } from '../../shared/use-title.ts'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import { Button } from '../../design/Button.tsx'
 import { InlineCode } from '../../design/InlineCode.tsx'
 import { Loaded } from '../review/Loaded.tsx'
@@ -90,7 +90,7 @@ function Playing({ bench, puzzles, listed, shared }: Props & { bench: Bench }) {
           bench={bench}
           trial={trial}
           isOver={isSolved}
-          verdict={isSolved ? '' : 'The goal is not reached yet.'}
+          verdict={isSolved ? '' : 'You have not reached the goal yet.'}
           aside={
             <div aria-live="polite" className={styles.hints}>
               {!isSolved &&

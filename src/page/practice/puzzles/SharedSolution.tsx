@@ -24,7 +24,7 @@ export function SharedSolution({
     )
   return (
     <p className={styles.shared}>
-      Somebody has sent you their {plural(moves.length, 'move')}. Try it yourself first.
+      Somebody has sent you their {plural(moves.length, 'move')}. Try the puzzle yourself first.
       <Button size="sm" onPress={() => onWatch(moves)}>
         Replay their moves
       </Button>

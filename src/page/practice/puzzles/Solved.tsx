@@ -5,6 +5,7 @@ import type { Move } from '../../../contract/review.ts'
 import type { ListedPuzzle } from '../../../course/review/list-puzzles.ts'
 import { buildSolutionPath } from '../../../course/review/puzzle-link.ts'
 import { plural } from '../../../lib/plural.ts'
+import { tryCopy } from '../../shared/clipboard.ts'
 import type { Puzzles } from './stores/puzzles.ts'
 import { Button } from '../../design/Button.tsx'
 import { InlineCode } from '../../design/InlineCode.tsx'
@@ -45,7 +46,7 @@ export function Solved({ puzzles: { all, isSolved }, listed, source, solution, e
         <InlineCode text={puzzle.explanation} />
       </p>
       <p>
-        Build it properly in the lesson <LessonLink id={lessonId} />.
+        Learn how to fix this bug in the lesson <LessonLink id={lessonId} />.
       </p>
       <div className={styles.onwards}>
         <Link href={next ? `/puzzles/${next.puzzle.id}` : '/puzzles'} className={styles.next}>
@@ -60,13 +61,11 @@ export function Solved({ puzzles: { all, isSolved }, listed, source, solution, e
 function Share({ link }: { link: string }) {
   const [note, setNote] = useState('')
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(link)
-      setNote('Copied. Your moves stay hidden until the reader asks for them.')
-    } catch {
-      // Pages served over plain HTTP cannot use the clipboard, and some browsers ask for permission.
-      setNote('The browser did not allow copying. Copy the link from this field.')
-    }
+    setNote(
+      (await tryCopy(link))
+        ? 'Copied. Your moves stay hidden until the recipient chooses to see them.'
+        : 'The browser did not allow copying. Copy the link from this field.',
+    )
   }
   return (
     <>

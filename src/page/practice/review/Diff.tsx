@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { selectTextFiles, type Files } from '../../../contract/files.ts'
-import { foldLines, type DiffLine } from '../../../course/diff/line-diff.ts'
+import { foldLines, type DiffLine, type Gap } from '../../../course/diff/line-diff.ts'
 import { isChange, type ChangedFile } from '../../../course/review/changed-files.ts'
 import { Button } from '../../design/Button.tsx'
 import styles from './Diff.module.css'
@@ -38,17 +38,30 @@ function FileDiff({ file: { path, lines }, choice }: { file: ChangedFile; choice
           {isWhole ? 'Show only the changes' : 'Show the whole file'}
         </Button>
       </div>
-      {(isWhole ? lines : foldLines(lines, CONTEXT)).map((line) => {
-        const key = line.sign + line.number
-        return line.sign === '⋯' ? (
-          <div key={key} className={styles.gap} />
-        ) : (
-          <Line key={key} line={line} choice={choice} />
-        )
-      })}
+      <Lines lines={isWhole ? lines : foldLines(lines, CONTEXT)} choice={choice} />
     </div>
   )
 }
+
+/** For files of which only the changes are known. */
+export const FoldedDiff = ({ files }: { files: { path: string; lines: (DiffLine | Gap)[] }[] }) => (
+  <div>
+    {files.map(({ path, lines }) => (
+      <div key={path} className={styles.file}>
+        <div className={styles.path}>
+          <code>{path}</code>
+        </div>
+        <Lines lines={lines} choice={undefined} />
+      </div>
+    ))}
+  </div>
+)
+
+const Lines = ({ lines, choice }: { lines: (DiffLine | Gap)[]; choice: Choice | undefined }) =>
+  lines.map((line) => {
+    const key = line.sign + line.number
+    return line.sign === '⋯' ? <div key={key} className={styles.gap} /> : <Line key={key} line={line} choice={choice} />
+  })
 
 function Line({ line, choice }: { line: DiffLine; choice: Choice | undefined }) {
   // The rest of a wrapped line stays inside its block.

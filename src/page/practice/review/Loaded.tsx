@@ -9,7 +9,7 @@ export function Loaded<T extends object>({ load, children }: { load(): Promise<T
   if (problem === '') return data === undefined ? <p className={styles.soft}>Loading…</p> : children(data)
   return (
     <div role="alert" className={styles.box}>
-      <p>This could not be loaded. Check the connection to the server that this page came from. {problem}</p>
+      <p>This could not be loaded. Check your connection to this site. {problem}</p>
       <p className={styles.buttons}>
         <Button onPress={reload}>Try again</Button>
       </p>

@@ -2,18 +2,18 @@ import { Link } from 'wouter'
 import type { LessonCard } from '../../shared/stores/contract.ts'
 import { finishedWith, isComplete } from '../../shared/stores/progress/progress.ts'
 import { useAppStores, useProgress } from '../../shared/hooks.tsx'
-import { CourseHeader } from '../../course/CourseHeader.tsx'
+import { CourseHeader } from '../../course/header/CourseHeader.tsx'
 import cta from '../../course/MainLink.module.css'
-import { listTestedOutLessons, SHORT_COURSE } from '../../course/next-lesson.ts'
+import { listTestedOutLessons } from '../../course/next-lesson.ts'
 import { RecordLink } from '../../course/RecordLink.tsx'
-import { findPart } from '../../course/short-course.ts'
+import { findPart } from '../../course/path-as-part.ts'
 import { useGlossary } from '../../course/use-glossary.ts'
 import { usePathName } from '../../course/use-path-name.ts'
-import { isOnPath } from '../../course/path-name.ts'
+import { hasOwnRecord, isOnPath, PATH_WORDS } from '../../course/path-name.ts'
 import { useTitle } from '../../shared/use-title.ts'
 import { ReviewSection } from './ReviewSection.tsx'
 import { NotFound } from '../../shared/NotFound.tsx'
-import { AfterPart, AfterShortCourse } from '../../lesson/PartOnward.tsx'
+import { AfterPart, AfterPath } from '../../lesson/PartOnward.tsx'
 import styles from '../../lesson/PartPage.module.css'
 
 /** [U23] Closes a part or the short course: what the learner can now do, what is left, and what comes next. */
@@ -25,29 +25,28 @@ export function PartReview({ part: id }: { part: string }) {
   useTitle(part === undefined ? '' : `Review: ${part.title}`)
   if (part === undefined) return <NotFound what="This part" />
   if (!loaded) return null
-  const isShort = id === SHORT_COURSE
-  const skipped = isShort ? [] : listTestedOutLessons(cards, byLesson)
+  const { path } = part
+  const skipped = path ? [] : listTestedOutLessons(cards, byLesson)
   const known = part.cards.filter((card) => isComplete(byLesson[card.id]) || skipped.includes(card))
   const left = part.cards.filter(
-    (card) =>
-      !known.includes(card) && !card.isOptional && (isShort || isOnPath(card, name === 'short' ? 'core' : name)),
+    (card) => !known.includes(card) && !card.isOptional && (path || isOnPath(card, hasOwnRecord(name) ? 'core' : name)),
   )
   return (
     <>
       <CourseHeader />
-      <main className={styles.main}>
-        <p className={styles.kind}>{isShort ? 'Review' : `Review of part ${part.order}`}</p>
+      <main className={`page-column ${styles.main}`}>
+        <p className={styles.kind}>{path ? 'Review' : `Review of part ${part.order}`}</p>
         <h1>{part.title}</h1>
-        {!isShort && <RecordLink part={part} className={styles.kind} />}
-        {isShort && finishedWith(part.cards, byLesson) !== null && (
+        {!path && <RecordLink part={part} className={styles.kind} />}
+        {path && finishedWith(part.cards, byLesson) !== null && (
           <p className={styles.start}>
             <Link href={`/record/${id}`} className={cta.link}>
               Your record
             </Link>
-            <span>You have finished the short course.</span>
+            <span>You have finished {PATH_WORDS[path]}.</span>
           </p>
         )}
-        {isShort ? <AfterShortCourse /> : <AfterPart part={part} />}
+        {path ? <AfterPath own={path} /> : <AfterPart part={part} />}
         <Objectives title="You can now" cards={known} />
         <Objectives title="Still to learn" cards={left} />
         <ReviewSection />

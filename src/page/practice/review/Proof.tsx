@@ -16,7 +16,7 @@ interface Props {
 /** [RV2] The learner's moves run on the project without the change and with it. A difference proves the bug. */
 export function Proof({ pull, model, onProof, children }: Props) {
   const hasBug = pull.review.bug !== undefined
-  const ofDifference = hasBug ? PROVED : 'The outcomes differ. The verdict says whether that is a bug.'
+  const ofDifference = hasBug ? PROVED : 'The outcomes differ. Show the verdict to learn whether that is a bug.'
   const box = useRef<HTMLElement>(null)
   useEffect(() => {
     box.current!.focus({ preventScroll: true })

@@ -3,7 +3,7 @@ import { useCallback, useMemo, useState, type ReactNode } from 'react'
 import type { DiffLine } from '../../../course/diff/line-diff.ts'
 import { changedFiles, formatDiffLine } from '../../../course/review/changed-files.ts'
 import { gradeJudgement, type OpenPull, type Judgement, type Pulls } from './stores/grade.ts'
-import type { Grade, Item } from '../../course/stores/history.ts'
+import type { Grade, Item } from './stores/history.ts'
 import { Button } from '../../design/Button.tsx'
 import { InlineCode } from '../../design/InlineCode.tsx'
 import { Diff, OtherFiles } from './Diff.tsx'
@@ -84,7 +84,7 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
           isRight={gradeJudgement(hasBug, judgement) !== 'again'}
         >
           <p>
-            {hasBug && 'The lines that cause it are marked above. '}The lesson: {lesson}
+            {hasBug && 'The lines that cause the bug are marked above. '}The lesson: {lesson}
           </p>
           {hasBug && !judgement.hasProof && lab !== 'model' && (
             <p className={styles.buttons}>
@@ -101,6 +101,6 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
 function headlineOf(hasBug: boolean, { isApproved, hasLine, hasProof }: Judgement): string {
   if (!hasBug) return isApproved ? 'Right: the change is correct' : 'This change is correct'
   if (isApproved) return 'You approved a bug'
-  if (hasProof) return hasLine ? 'You found the bug, and proved it' : 'You proved the bug, but it is in another line'
-  return hasLine ? 'You found the bug, but did not prove it' : 'There is a bug, but in another line'
+  if (hasProof) return hasLine ? 'You found the bug, and proved it' : 'You proved the bug, but it is on another line'
+  return hasLine ? 'You found the bug, but did not prove it' : 'There is a bug, but on another line'
 }

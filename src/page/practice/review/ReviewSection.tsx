@@ -5,7 +5,7 @@ export const ReviewSection = () => (
   <section aria-labelledby="daily-review">
     <h2 id="daily-review">Daily review</h2>
     <p>
-      Ten minutes a day with what you have learned so far, just before you would forget it.{' '}
+      Spend ten minutes a day reviewing what you have learned, just before you are likely to forget it.{' '}
       <Link href="/review">Start today’s review</Link>
     </p>
   </section>

@@ -9,10 +9,10 @@ import { Board } from '../trial/Board.tsx'
 import { Loaded } from './Loaded.tsx'
 
 export const TWO_LABS =
-  'Each move runs in two labs: without the change, and with it. Any difference in their outcome is a proof.'
+  'Each move, such as a request or a fault, runs in two labs: one with the change and one without. A different outcome proves that the change affects behaviour.'
 export const PROVED = 'Proved: the outcomes differ.'
 export const NO_DIFFERENCE =
-  'No difference yet. Try a boundary, a repeat, many requests at once, or a fault before the request.'
+  'No difference yet. Try a boundary value, a repeated request, many requests at once, or a fault before the request.'
 
 export interface Tried {
   actions: Action[]

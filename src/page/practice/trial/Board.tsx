@@ -38,7 +38,7 @@ export function Board({ bench, trial, verdict, isOver = false, isReplay = false,
   const down = result ? describeDownServices(result) : []
   const status = (): string => {
     if (made.length === 0)
-      return `Click a move on the map${hasFaults ? '; a second click clears a fault' : ''}. Time stands still between moves.`
+      return `Click the map to make a move${hasFaults ? '; a second click clears a fault' : ''}. Time is paused between moves.`
     if (!isSettled) return problem === '' ? `${result ? 'Running' : 'Starting the services'}…` : ''
     return isFull && !isOver ? `${verdict} You have used all ${made.length} moves. Undo one, or start over.` : verdict
   }

@@ -87,7 +87,7 @@ function OwnRequest({ last, tokens, onAction }: RequestProps) {
         {area('Headers', 'headers')}
       </div>
       <p className={styles.hint}>
-        <code>{'{{id}}'}</code> stands for the field or header <code>id</code> of the latest response that had one.
+        <code>{'{{id}}'}</code> is replaced by the field or header <code>id</code> of the latest response that had one.
         Other names work in the same way.
       </p>
       <div className={styles.fields}>

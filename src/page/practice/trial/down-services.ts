@@ -11,7 +11,7 @@ export function describeDownServices({ outcome, baseline }: TrialResult): string
     const why =
       error === ''
         ? 'Wait, or restart it.'
-        : `It failed to start, with “${error}”. Clear any fault in its way, and restart it.`
-    return `${service} has not come back${where}. ${why}`
+        : `It failed to start, with “${error}”. Clear any fault that blocks it, and restart it.`
+    return `${service} has not recovered${where}. ${why}`
   })
 }

@@ -18,8 +18,8 @@ export function DeletedAccountsPage() {
       <Problem text={problem} />
       {accounts !== undefined && (
         <p>
-          When somebody deletes their account, their classes keep the records on which grades rest, until you erase
-          them. {accounts.length === 0 && 'No class has such records.'}
+          When somebody deletes their account, their classes keep the records behind their grades until you erase them.{' '}
+          {accounts.length === 0 && 'No class has such records.'}
         </p>
       )}
       <ul className={styles.list}>
@@ -32,8 +32,8 @@ export function DeletedAccountsPage() {
               button="Erase for good"
               onConfirm={() => school.request('DELETE', `${PATH}/${id}`).then(reload)}
             >
-              Their name, submissions, exams and grades leave every class. If they join again, they begin with all their
-              attempts. This cannot be undone.
+              This removes their name, submissions, exams and grades from every class. If they rejoin, their attempts
+              are reset. This cannot be undone.
             </Confirm>
           </Row>
         ))}

@@ -26,7 +26,7 @@ export function ProviderPage() {
     change(
       'PUT',
       { ...values, isDomainRequired: 'isDomainRequired' in values },
-      'Saved. To test the secret, link your own account under School, Signing in.',
+      'Saved. To test the client secret, link your own account under School, Signing in.',
     )
   return (
     <SchoolPage title="Your college’s sign-in">
@@ -49,7 +49,7 @@ export function ProviderPage() {
               />
               <HintedField
                 label="Issuer"
-                hint="Such as https://login.college.example. Links to accounts belong to it."
+                hint="For example, https://login.college.example. Linked accounts are tied to this issuer."
                 name="issuer"
                 type="url"
                 required
@@ -57,7 +57,7 @@ export function ProviderPage() {
               />
               <HintedField
                 label="Client ID"
-                hint="With a new one, people may have to link their accounts again."
+                hint="If you change the client ID, people may have to link their accounts again."
                 name="clientId"
                 required
                 autoComplete="off"
@@ -65,7 +65,7 @@ export function ProviderPage() {
               />
               <HintedField
                 label="Client secret"
-                hint={provider ? 'Leave it empty to keep the stored one.' : 'It is never shown again.'}
+                hint={provider ? 'Leave empty to keep the saved secret.' : 'The secret is never shown again.'}
                 name="clientSecret"
                 type="password"
                 required={provider === null}
@@ -75,20 +75,20 @@ export function ProviderPage() {
               />
               <HintedField
                 label="Claim with the student number (optional)"
-                hint="Without it, a verified email address finds a learner on the roster."
+                hint="Without this claim, learners are matched to the roster by verified email address."
                 name="numberClaim"
                 defaultValue={provider?.numberClaim}
               />
               <HintedField
                 label="Your college’s email domains (optional)"
-                hint="Addresses there count as verified. Entra ID needs this. Do not name them if people can edit their address."
+                hint="Addresses in these domains count as verified. Entra ID needs this. Leave empty if people can edit their address."
                 name="domains"
                 defaultValue={provider?.domains}
               />
               <Tick
                 name="isDomainRequired"
-                label="Admit only accounts of these domains"
-                hint="With Google, this keeps private accounts out."
+                label="Admit only accounts from these domains"
+                hint="With Google, this blocks personal accounts."
                 defaultChecked={provider?.isDomainRequired}
               />
               <HintedField
@@ -108,7 +108,7 @@ export function ProviderPage() {
                 button="Remove"
                 onConfirm={() => change('DELETE', undefined, 'Removed.')}
               >
-                Whoever has no other way to sign in will need a recovery code. Accounts keep their links, which work
+                Anyone with no other way to sign in will need a recovery code. Accounts keep their links, which work
                 again if you register the same issuer.
               </Confirm>
             </div>

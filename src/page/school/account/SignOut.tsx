@@ -41,7 +41,7 @@ export function SignOut() {
       {atRisk.length > 0 && (
         <Dialog title="Some work is only in this browser" size="md" isOpen onClose={() => setAtRisk([])}>
           <div className={styles.stack}>
-            <p>The school does not have:</p>
+            <p>This work is not saved at the school:</p>
             <ul>
               {atRisk.map((what) => (
                 <li key={what}>{what}</li>

@@ -64,7 +64,7 @@ function SignInAgain() {
       {isOpen && (
         <Dialog title="Sign in again" size="md" isOpen onClose={() => setOpen(false)}>
           <div className={styles.stack}>
-            <p>If you come from a learning platform, open the school from there again instead.</p>
+            <p>If you came from a learning platform, open the school from there again instead.</p>
             <SignIn then="/school" />
           </div>
         </Dialog>
@@ -90,7 +90,7 @@ function ProviderRow({ ways: { provider }, change }: Props) {
   if (provider === null) return null
   const { name, isLinked } = provider
   return (
-    <Row title={name} detail={isLinked ? 'Linked: it signs you in here.' : 'Link it to sign in here with it.'}>
+    <Row title={name} detail={isLinked ? 'Linked: you can sign in with it.' : 'Link this account to sign in with it.'}>
       {isLinked ? (
         <Confirm
           opener="Unlink"
@@ -99,7 +99,7 @@ function ProviderRow({ ways: { provider }, change }: Props) {
           button="Unlink"
           onConfirm={() => change('DELETE', '/api/account/oidc')}
         >
-          It will no longer sign you in to this school.
+          You will no longer be able to sign in to this school with that account.
         </Confirm>
       ) : (
         <RowAction text="Link" label={`Link ${name}`} action={() => goToProvider(school, { kind: 'link' })} />
@@ -121,7 +121,7 @@ const Passkeys = ({ ways, change }: Props) =>
           button="Remove the passkey"
           onConfirm={() => change('DELETE', `/api/account/passkeys/${id}`)}
         >
-          It will no longer sign you in, on any device. If you have lost a device, also end its session under Your
+          This passkey will stop working on every device. If you have lost a device, also end its session under Your
           devices.
         </Confirm>
       </Row>
@@ -133,7 +133,7 @@ function Password({ ways: { username, hasOnlyCodes, canChange }, change }: Props
   const save = (values: unknown) => change('PUT', '/api/account/password', values).then(() => setStep('saved'))
   const verb = username === null ? 'Set' : 'Change'
   return (
-    <Row title="Password" detail={username === null ? 'You have none.' : `Your username is ${username}`}>
+    <Row title="Password" detail={username === null ? 'No password set.' : `Your username is ${username}`}>
       <span role="status">{step === 'saved' && username !== null && 'Saved.'}</span>
       <Button size="sm" aria-label={`${verb} your password`} onPress={() => setStep('choosing')}>
         {verb}
@@ -146,7 +146,7 @@ function Password({ ways: { username, hasOnlyCodes, canChange }, change }: Props
           button="Remove the password"
           onConfirm={() => change('DELETE', '/api/account/password')}
         >
-          It will no longer sign you in, and somebody else can take your username.
+          Your password will stop working, and somebody else can take your username.
         </Confirm>
       )}
       {step === 'choosing' && (

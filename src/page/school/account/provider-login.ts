@@ -19,7 +19,7 @@ export async function goToProvider(school: SchoolClient, purpose: Purpose): Prom
     ? school.request<ProviderLogin>('POST', '/api/account/oidc/logins')
     : school.request<ProviderLogin>('POST', '/api/oidc/logins', { isShort: purpose.isShared }))
   if (!tryWebStorage(() => sessionStorage.setItem(KEY, JSON.stringify({ purpose, proof })) ?? true))
-    throw new Error('Your browser blocks this site’s storage, which signing in needs. Allow it in the settings.')
+    throw new Error('Your browser blocks this site’s storage. Allow it in the browser’s settings to sign in.')
   location.assign(url)
 }
 
@@ -28,7 +28,7 @@ export const getPendingLogin = (): Login | null =>
   tryWebStorage(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Login | null) ?? null
 
 export async function finishLogin(school: SchoolClient, login: Login | null, response: string): Promise<void> {
-  if (login === null) throw new Error('This sign-in is over, or began in another tab. Begin again.')
+  if (login === null) throw new Error('This sign-in has expired, or began in another tab. Sign in again.')
   sessionStorage.removeItem(KEY)
   const { purpose, proof } = login
   if (purpose.kind === 'link') {

@@ -106,7 +106,7 @@ export class DraftExchange {
     // A server may close the connection before it has read so much, which would look like a failure of the network.
     if (encode(body).length > LESSON_DRAFT_LIMITS.draft)
       throw new SchoolError(
-        `A draft can have up to ${LESSON_DRAFT_LIMITS.draft / 2 ** 20} MiB. Remove large files.`,
+        `A draft can be at most ${LESSON_DRAFT_LIMITS.draft / 2 ** 20} MiB. Remove large files.`,
         413,
       )
     const { revision } = await this.#ports.school.request<SaveResponse>('PUT', `${PATH}/${id}`, body)
@@ -128,7 +128,7 @@ export class DraftExchange {
       const [tab, version] = [this.#ports.newId(), follows + 1]
       const edits = computeFileEdits(first.files, draft.files)
       if ((await storage.drafts.save({ lessonId, version, tab, edits, open, active }, follows)) === 'conflict')
-        throw new SchoolError('The draft has just been changed here.', 409)
+        throw new SchoolError('The draft was edited in this browser while it was syncing.', 409)
       this.#ports.tabs.post({ type: 'saved', lessonId, tab, version })
       await projects.rename(id, draft.name)
     }

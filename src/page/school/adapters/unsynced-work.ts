@@ -37,19 +37,19 @@ export async function listUnsyncedWork(
   return [
     (!isSaved || problem !== '') && `Any edits and results since the last save. ${problem}`.trim(),
     ...Object.entries(refused).flatMap(([key, text]) => (key.startsWith(OF_LESSON_DRAFT) ? [] : [text])),
-    unsaved.length > 0 && `Your drafts of lessons, as they are now: ${quoted(unsaved)}.`,
+    unsaved.length > 0 && `The latest edits to your lesson drafts: ${quoted(unsaved)}.`,
     ofPlayground.length > 0 && `Your playground projects: ${quoted(ofPlayground)}.`,
     sittings.length + incidents.length > 0 && 'Your drills, incidents and practice exams, unless you handed them in.',
     answers.length > 0 && 'Your answers to the questions in the lessons’ text.',
     puzzles.length > 0 && 'Your solved puzzles.',
     isOutside && 'Your files for shared lessons, or for lessons that this class does not have.',
-    hasSitting(/^defence:/) && 'A practice defence that you have not finished. A backup does not hold that either.',
+    hasSitting(/^defence:/) && 'A practice defence that you have not finished. Backups do not include it either.',
     hasValue(typedPrefix(stores.school!.store.getState().account!.id)) &&
       'Marks and answers that you have typed, but not saved.',
-    hasValue('faultline:folder:') && 'Edits that are not yet written to a folder on this computer. Open it again.',
+    hasValue('faultline:folder:') && 'Edits that are not yet written to a folder on this computer. Reopen the folder.',
     stores.progress.getState().problem !== '' && 'Results that this browser could not store.',
     hasSitting(/@/) &&
-      'If an exam is still running: what you have not deployed in it. A backup does not hold that either.',
+      'If an exam is still running: edits that you have not deployed. Backups do not include them either.',
     unreadable.length > 0 && `Work that could not be read: ${unreadable[0]}`,
   ].filter((what) => what !== false)
 }

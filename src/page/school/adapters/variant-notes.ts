@@ -18,6 +18,9 @@ export const withVariantNotes = (
     const variant = start && detectVariant(await variantsOf(id), start)
     if (variant === undefined || variant === before) return notes
     drawn.write(id, variant)
-    return [...notes, 'Your files belong to another variant of this lesson. If it is open, reload the page.']
+    return [
+      ...notes,
+      'Your files belong to another variant of this lesson. If it is open, reload to switch to that one.',
+    ]
   },
 })

@@ -124,7 +124,7 @@ export class Exchange {
   #request<T>(method: string, path: string, body: unknown): Promise<T> {
     return new Promise((resolve, reject) => {
       const cancel = this.#ports.timers.after(TIMEOUT_MS, () =>
-        reject(new SchoolError('The school does not respond.', 0)),
+        reject(new SchoolError('The school is not responding.', 0)),
       )
       void this.#ports.school.request<T>(method, path, body).then(resolve, reject).finally(cancel)
     })

@@ -94,7 +94,7 @@ export function openSchoolWork(
         for (const id of found.edited) {
           const files = await ofGuest.toStore(id, undefined)
           if (files) follower.tell(id, await work.restore(id, files))
-          else follower.tell(id, ['Its files are too large to merge. If they are missing, sign out to download them.'])
+          else follower.tell(id, ['Your earlier files are too large to merge. Sign out to open them.'])
           follower.noteEdit(id)
         }
         const { problem } = await stores.loadProgress(found.backup)

@@ -33,8 +33,8 @@ export function Certificates({ classId }: { classId: string }) {
                   button="Sign and publish it"
                   onConfirm={() => ask(id)}
                 >
-                  It shows your name, <bdi>{name}</bdi>, and your points. Anybody who has its address or its number can
-                  see and verify it, but it is not listed anywhere in public. You can withdraw it at any time.
+                  The certificate shows your name, <bdi>{name}</bdi>, and your points. Anybody with its link or number
+                  can see and verify it, but it is not listed publicly. You can withdraw it at any time.
                 </Confirm>
               )}
             </li>
@@ -52,7 +52,7 @@ function progressText(title: string, lessons: number, missing: Offer['missing'])
   const [next] = left
   if (next !== undefined)
     return `${lessons - left.length} of ${lessons} passed. Next: “${next.title}” (${next.reason}).`
-  return held ? `Not available yet: ${held.reason}.` : 'You have earned it.'
+  return held ? `Not available yet: ${held.reason}.` : 'You have earned this certificate.'
 }
 
 /** Somebody who has left a class can still reach and withdraw its certificates. */
@@ -101,8 +101,8 @@ function Held({ title, badge, onChange }: { title: string; badge: IssuedBadge; o
           button="Withdraw it"
           onConfirm={() => school.request('DELETE', `/api/account/badges/${badge.id}`).then(onChange)}
         >
-          Its address stops working, and the copies that you have shared are no longer valid.
-          {revoked === null && ' A new one would have another number.'}
+          The certificate’s link will stop working, and any copies that you have shared will be invalid.
+          {revoked === null && ' A new certificate would have a different number.'}
         </Confirm>
       )}
     </li>

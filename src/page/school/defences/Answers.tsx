@@ -42,7 +42,7 @@ export function Answers({
       </div>
       {again && again.points !== mark.points && (
         <Warning>
-          Marked again, it gets {again.points}. <InlineCode text={again.reason} />
+          Points when marked again: {again.points}. This does not change the grade. <InlineCode text={again.reason} />
         </Warning>
       )}
       {challenge === null ? (

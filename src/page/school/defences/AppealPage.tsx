@@ -41,12 +41,12 @@ export default function AppealPage({ classId, lesson, sitting }: Record<'classId
 
 function replayText({ replay, answers }: MarkedDefence): string {
   if (replay === null) return ''
-  if (isReplaying(replay)) return 'The school is marking it again…'
-  if (replay.marks === null) return `It could not be marked again: ${replay.problem}.`
+  if (isReplaying(replay)) return 'Marking the defence again…'
+  if (replay.marks === null) return `The defence could not be marked again: ${replay.problem}.`
   const changed = replay.marks.flatMap(({ points }, i) => (points === answers[i]!.mark.points ? [] : [i + 1]))
   const outcome =
     changed.length === 0
       ? 'every mark is the same.'
-      : `the mark differs in challenge ${changed.join(', ')}. The grade stays, unless you override it under Grades.`
+      : `the mark differs in challenge ${changed.join(', ')}. The grade is unchanged unless you override it under Grades.`
   return `Marked again on ${timeText(replay.at)}: ${outcome}`
 }

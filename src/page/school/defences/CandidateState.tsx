@@ -16,11 +16,11 @@ const BY_HAND = 'question them yourself and give points under Grades, or excuse 
 const STATES: Record<Exclude<Readiness, 'used'>, [Meaning, string, string]> = {
   ready: ['healthy', 'Ready', ''],
   drawing: ['degraded', 'Drawing challenges', ''],
-  grading: ['degraded', 'Hand-in waits for its grade', 'The school draws once it has passed.'],
+  grading: ['degraded', 'Hand-in is being graded', 'Challenges are drawn once it passes.'],
   missing: ['failed', 'Nothing handed in', 'They cannot begin until they hand in work that passes.'],
-  failing: ['failed', 'Hand-in fails a check', 'They cannot begin until work that passes counts for the lesson.'],
+  failing: ['failed', 'Hand-in fails a check', 'They cannot begin until the hand-in that counts passes its checks.'],
   'too-short': ['failed', 'Too short to defend', `They cannot begin, so ${BY_HAND}`],
-  broken: ['failed', 'The draw failed', `Draw again. If that fails too, ${BY_HAND}`],
+  broken: ['failed', 'Drawing challenges failed', `Draw again. If that fails too, ${BY_HAND}`],
   excused: ['healthy', 'Excused', ''],
 }
 
@@ -31,7 +31,7 @@ export function CandidateState({ roll, candidate }: { roll: DefenceRoll; candida
   const [meaning, title, consequence] = readiness === 'used' || pointsByHand !== null ? [] : STATES[readiness]
   return (
     <div className={styles.state}>
-      {pointsByHand !== null && <p>The grade is {pointsByHand}, set by hand under Grades, whatever a sitting earns.</p>}
+      {pointsByHand !== null && <p>An override under Grades sets the grade to {pointsByHand}.</p>}
       {meaning && (
         <p>
           <Mark meaning={meaning} /> {title}

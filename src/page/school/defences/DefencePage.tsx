@@ -55,8 +55,8 @@ export default function DefencePage({ classId, lesson }: { classId: string; less
       <Stale problem={problem} />
       {own.pointsByHand !== null && (
         <p>
-          <b>An instructor has set your grade to {pointsText(own.pointsByHand, own.challenges)}</b>, whatever a sitting
-          earns.
+          <b>An instructor has set your grade to {pointsText(own.pointsByHand, own.challenges)}</b>. Sitting the defence
+          does not change it.
         </p>
       )}
       {isArchived ? (
@@ -89,7 +89,7 @@ function Entry({ own, path, onEntered }: { own: OwnDefence; path: string; onEnte
   if (sitting?.isRunning)
     return (
       <Section title="Your defence is running on another device">
-        <p>Its clock does not wait. To continue here, with the answers that you have given, type the code again.</p>
+        <p>The timer is still running. To continue here with your answers so far, type the supervisor’s code again.</p>
         {form('Continue here')}
       </Section>
     )
@@ -98,7 +98,7 @@ function Entry({ own, path, onEntered }: { own: OwnDefence; path: string; onEnte
       <Section title="Your defence has been reopened">
         <p>
           You have {plural(sitting.reopened.minutes, 'minute')} for{' '}
-          {plural(sitting.size - sitting.answered, 'challenge')}, from when you continue. You can do so until{' '}
+          {plural(sitting.size - sitting.answered, 'challenge')}, from when you continue. Continue by{' '}
           {timeText(sitting.reopened.until)}.
         </p>
         {form('Continue')}
@@ -119,7 +119,7 @@ const Conditions = ({ challenges, minutes, extraMinutes, opens }: OwnDefence) =>
     <p>
       The school has made small changes to the code that you handed in. You get up to {plural(challenges, 'challenge')}{' '}
       in <b>{plural(minutes + extraMinutes, 'minute')}</b>
-      {extraMinutes > 0 && ', with your extra time'}.{opens !== null && <b> It takes place on {timeText(opens)}.</b>}
+      {extraMinutes > 0 && ', with your extra time'}.{opens !== null && <b> You can begin on {timeText(opens)}.</b>}
     </p>
     <ul className={styles.rules}>
       <li>
@@ -129,8 +129,8 @@ const Conditions = ({ challenges, minutes, extraMinutes, opens }: OwnDefence) =>
       <li>
         <b>Catch it:</b> write tests that pass on your code, and fail on a hidden bug.
       </li>
-      <li>The challenges come one at a time. Answers are final, and you cannot go back to one that you skip.</li>
-      <li>The clock starts when you press Begin, and never pauses. A reload loses no answer.</li>
+      <li>The challenges come one at a time. Answers are final, and you cannot return to a skipped challenge.</li>
+      <li>The clock starts when you press Begin, and never pauses. Reloading keeps your answers.</li>
     </ul>
   </>
 )

@@ -29,8 +29,8 @@ export function Defences() {
     <>
       <div className={styles.line}>
         <p>
-          In a defence, each learner finds bugs that the school has put into their own hand-in, in a supervised room. It
-          has its own column under Grades.
+          In a defence, each learner finds bugs that the school has put into their own hand-in, in a supervised room.
+          Each defence has its own column under Grades.
         </p>
         {canEdit && (
           <Button variant={rolls.length === 0 ? 'primary' : 'secondary'} onPress={() => setEdited('new')}>

@@ -22,7 +22,7 @@ export function GivenProof({ lab, question, answer: { prediction, proof } }: Pro
         <InlineCode text={options[prediction]!} />
       </p>
       {proof.length === 0 ? (
-        <p>It has no moves.</p>
+        <p>The candidate gave no proof.</p>
       ) : (
         <Trial
           open={open}

@@ -56,7 +56,7 @@ export function Room({ roll, onChange, onEdit }: Props & { onEdit(this: void): v
                 preview={() => ['DELETE', path]}
                 onConfirm={() => school.request('DELETE', path).then(onChange)}
               >
-                Its column leaves the gradebook, and the challenges that were drawn are discarded.
+                This removes the defence’s column from the gradebook, and discards its challenges.
               </Confirm>
             )}
           </div>
@@ -88,13 +88,13 @@ function Code({ roll: { lesson, code, opens }, onChange }: Props) {
         {code ? (
           <>
             <output aria-label="Code">{`${code.text.slice(0, 4)} ${code.text.slice(4)}`}</output> This code works until{' '}
-            {until}. Close it once everybody has begun: their sittings go on.
+            {until}. Press Close once everybody has begun: their sittings will continue.
             {opens !== null &&
               opens > code.until - CODE_MINUTES * 60_000 &&
               ` Nobody can begin before ${timeText(opens)}.`}
           </>
         ) : (
-          `Closed. Open it in the room, and read out the code. A code works for ${CODE_MINUTES} minutes.`
+          `Closed. Open the defence in the exam room, and read out the code. A code works for ${CODE_MINUTES} minutes.`
         )}
       </p>
       <div className={exams.buttons}>

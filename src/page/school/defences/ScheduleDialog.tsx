@@ -5,7 +5,7 @@ import { Dialog } from '../../design/Dialog.tsx'
 import exams from '../exams/exams.module.css'
 import { Field, Form } from '../parts.tsx'
 import { closeDialog } from '../staff/close-dialog.ts'
-import { Select } from '../staff/controls.tsx'
+import { Options, Select } from '../staff/controls.tsx'
 import { FormEffect, type ActionRequest } from '../staff/effects/FormEffect.tsx'
 import { fromField, TIME_FIELD, TIME_ZONE, toField } from '../staff/times.ts'
 import { useClass } from '../staff/use-class.ts'
@@ -42,7 +42,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
   ]
   async function save(values: Record<string, string>) {
     if (values['due'] !== toField(roll?.due ?? null) && hasPassed(fromField(values['due'])))
-      throw new Error('That deadline has passed, so whoever has not sat the defence would get 0. Choose a later one.')
+      throw new Error('That deadline has passed, so anyone yet to sit the defence would get 0. Choose a later one.')
     await school.request(...requestOf(values))
     onChange()
     closeDialog(onClose)
@@ -61,7 +61,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
       <div className={exams.stack}>
         <p>
           {roll
-            ? 'Sittings that have begun keep their terms. Another number of challenges makes the school draw again.'
+            ? 'Sittings that have begun keep their settings. Changing the number of challenges draws new ones.'
             : 'The school draws challenges from each hand-in that counts, which takes two to eight minutes for each learner. Nobody can begin until a supervisor gives out a code.'}
         </p>
         <Form button={roll ? 'Save' : 'Schedule'} isPrimary onSubmit={save}>
@@ -73,11 +73,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
                 required
                 defaultValue={lessons.findLast(({ grades }) => grades.count > 0)?.lesson}
               >
-                {lessons.map(({ lesson, title }) => (
-                  <option key={lesson} value={lesson}>
-                    {title}
-                  </option>
-                ))}
+                <Options of={lessons.map(({ lesson, title }) => [lesson, title])} />
               </Select>
             )}
             <Field label="Minutes" {...count('minutes')} />
@@ -89,7 +85,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
               defaultValue={toField(roll?.opens ?? null)}
             />
             <Field label="Deadline (optional)" name="due" {...TIME_FIELD} defaultValue={toField(roll?.due ?? null)} />
-            <p className={exams.faint}>After the deadline, whoever has not sat the defence has 0 in their total.</p>
+            <p className={exams.faint}>After the deadline, anyone who has not sat the defence gets 0 for it.</p>
           </div>
           <FormEffect requestOf={requestOf} />
         </Form>

@@ -19,8 +19,10 @@ export const unmarkedText = (why: Unmarked): string =>
     ? `The school could not mark this defence: ${why.problem}.`
     : why.waitsFor === 'marks'
       ? 'The defence has ended, and the school is marking it.'
-      : 'The defence has ended. You get your marks here once the results are released.'
+      : 'The defence has ended. Your marks will appear here once the results are released.'
 
 export const scoreText = ({ score, size, answers }: MarkedDefence): string =>
   `${score} of ${plural(size, 'point')}.` +
-  (answers.length < size ? ` The time ran out with ${plural(size - answers.length, 'challenge')} to go.` : '')
+  (answers.length < size
+    ? ` The time ran out with ${plural(size - answers.length, 'challenge')} to go. Unanswered challenges earn no points.`
+    : '')

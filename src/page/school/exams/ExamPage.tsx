@@ -8,6 +8,7 @@ import { useAppStores } from '../../shared/hooks.tsx'
 import { Button } from '../../design/index.ts'
 import { LessonSkeleton } from '../../workbench/LessonSkeleton.tsx'
 import { Opened } from '../../workbench/Opened.tsx'
+import { withClockCommands } from '../../sittings/clock-commands.ts'
 import { Conditions } from '../../sittings/scoring/Conditions.tsx'
 import { ClassChoice } from '../ClassChoice.tsx'
 import { timeText } from '../grade-text.ts'
@@ -43,7 +44,7 @@ export default function ExamPage(props: Props) {
       <p>
         {hasNoClass
           ? 'Only the members of a class can sit this exam. Ask your instructor for an invitation.'
-          : 'For which class do you sit this exam?'}
+          : 'Which class are you sitting this exam for?'}
       </p>
       <ClassChoice />
     </SchoolPage>
@@ -106,7 +107,7 @@ const attemptsText = ({ sittings, attemptsAllowed }: Exam): string =>
 
 /** [SC38] Extra time moves the moment by which a sitting has to end. */
 const deadlineText = ({ due, extraMinutes }: Exam): string =>
-  due === null ? '' : `A sitting that ends after ${timeText(due + extraMinutes * 60_000)} is late, whenever it began.`
+  due === null ? '' : `A sitting that ends after ${timeText(due + extraMinutes * 60_000)} counts as late.`
 
 const extraTimeText = ({ extraMinutes }: Exam): string =>
   extraMinutes === 0 ? '' : `Your time includes ${countText(extraMinutes, 'minute')} of extra time.`
@@ -144,8 +145,8 @@ function Begin(props: Place & { lesson: Lesson; loadProblem: string; onBegun(): 
         even if you never hand it in. {deadlineText(exam)} {extraTimeText(exam)}
       </p>
       <p>
-        The school keeps the clock and receives your actions. If the connection drops, keep working. You can also
-        continue on another device, with what you have deployed.
+        The school runs the timer and records your actions. If the connection drops, keep working. You can also continue
+        on another device, with what you have deployed.
       </p>
       <Problem text={problem || loadProblem} />
     </Conditions>
@@ -159,8 +160,8 @@ function Continue({ classId, exam, minutes, until, onContinued }: Place & Sittin
   return (
     <Section title="Your sitting has been reopened">
       <p>
-        You can go on from where you stopped, with {countText(minutes, 'minute')} on the clock. The clock starts when
-        you press Continue, which you can do until {timeText(until)}. It stays one attempt, and the better result
+        You can continue where you stopped, with {countText(minutes, 'minute')} on the clock. The clock starts when you
+        press Continue, which you can do until {timeText(until)}. This is still the same attempt, and the better result
         counts.
       </p>
       <Form button="Continue" isPrimary onSubmit={() => school.request('POST', path).then(onContinued)} />
@@ -174,15 +175,17 @@ function Running({ classId, exam: { lesson, title }, id, onOver }: Place & { id:
   const [restarts, setRestarts] = useState(0)
   const open = useCallback(
     async () =>
-      (await schoolExam(lesson, classId)).open(id, {
-        onOver: () => onOver(id),
-        onRefusal: setRefusal,
-        onRestart: () => setRestarts((before) => before + 1),
-      }),
+      (await schoolExam(lesson, classId))
+        .open(id, {
+          onOver: () => onOver(id),
+          onRefusal: setRefusal,
+          onRestart: () => setRestarts((before) => before + 1),
+        })
+        .then(withClockCommands),
     [schoolExam, lesson, classId, id, onOver],
   )
   if (refusal !== '') {
-    const why = `${refusal} If you continue here, it goes on from the actions that the school has received.`
+    const why = `${refusal} If you continue here, the sitting resumes from the last action that the school received.`
     return <Stopped title={title} why={why} button="Continue here" again={() => setRefusal('')} />
   }
   const failed = ({ message }: Error, again: () => void) => <Stopped title={title} why={message} again={again} />

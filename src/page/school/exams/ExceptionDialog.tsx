@@ -27,19 +27,19 @@ interface Question {
 const MINUTES = { min: 0, max: 600 }
 const EXAM = {
   sittings: 'sittings',
-  time: 'A running sitting gets it at once, and the time for each task grows in proportion.',
+  time: 'Running sittings get the time at once, and the time for each task grows in proportion.',
   reopening: 'on the exam’s page. They may have seen their marks.',
 }
 const DEFENCE: typeof EXAM = {
   sittings: 'defence-sittings',
-  time: 'A running sitting gets it at once.',
+  time: 'Running sittings get the time at once.',
   reopening: 'with a supervisor’s code. The answers that they have given stay final.',
 }
 
 function questionFor(exception: Exception, roll: Roll, inClass: string): Question {
   const { lesson } = roll
   const kind = isDefenceId(lesson) ? DEFENCE : EXAM
-  const aboutTime = `${kind.time} A lower figure shortens no running sitting.`
+  const aboutTime = `${kind.time} Lowering it does not shorten them.`
   if (exception.kind === 'time-for-all')
     return {
       title: 'Extra time for all',
@@ -76,7 +76,7 @@ function questionFor(exception: Exception, roll: Roll, inClass: string): Questio
         title: `Reopen the sitting of ${formatCandidateName(candidate)}`,
         explanation:
           `They stopped with ${plural(unused, 'minute')} left, and can continue from there within ${REOPENED_HOURS} hours, ` +
-          `${kind.reopening} It stays one attempt, and the better result counts.`,
+          `${kind.reopening} This is still the same attempt, and the better result counts.`,
         field: { label: 'Minutes allowed', defaultValue: Math.max(1, unused), ...MINUTES, min: 1 },
         button: 'Reopen',
         requestOf: (minutes, reason) => ['POST', `${inClass}/${kind.sittings}/${id}/reopenings`, { minutes, reason }],

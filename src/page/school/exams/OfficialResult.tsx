@@ -46,7 +46,7 @@ export function OfficialResult({ classId, exam: { lesson, sittings, wasContinued
             )}
           </Marks>
         ) : isHeld ? (
-          <p role="status">The school has graded your sitting. You get the result here once it is released.</p>
+          <p role="status">The school has graded your sitting. The result will appear here once it is released.</p>
         ) : problem !== '' ? (
           <Problem text={`The sitting could not be graded: ${problem.replace(/\.$/, '')}. Tell your instructor.`} />
         ) : (
@@ -85,7 +85,7 @@ function Decision({ lesson, classId }: { lesson: string; classId: string }) {
   if (!standing?.isOverridden && !standing?.isExcused) return null
   return (
     <p>
-      Your instructor has replaced this result. <Link href={`/school/grades/${classId}`}>Your grade</Link>:{' '}
+      Your instructor has overridden this result. <Link href={`/school/grades/${classId}`}>Your grade</Link>:{' '}
       {gradeText(standing).toLowerCase()}.
     </p>
   )

@@ -52,8 +52,8 @@ export function Roll({ classId, roll, canEdit, onChange }: Props) {
 }
 
 const notesOn = ({ ending, flags }: Sat): string[] => [
-  ...(ending === 'expired' ? ['It was not handed in.'] : []),
-  ...(ending === 'outdated' ? ['It ended because the exam had changed.'] : []),
+  ...(ending === 'expired' ? ['The sitting was not handed in.'] : []),
+  ...(ending === 'outdated' ? ['The sitting ended because the exam had changed.'] : []),
   ...flags,
 ]
 

@@ -11,7 +11,7 @@ import { timeText } from '../staff/times.ts'
 
 export const ENDINGS: Record<Exclude<Ending, 'handed-in'>, string> = {
   expired: 'The sitting was not handed in, so it ended when its time was up.',
-  outdated: 'The exam was changed during the sitting, so the sitting ended as it stood.',
+  outdated: 'The exam was changed during the sitting, so the sitting ended early.',
 }
 
 /** For a sitting that has ended. */

@@ -90,7 +90,7 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
       <Group
         title="Running now"
         lessons={standings.filter(({ isSitting }) => isSitting)}
-        fact={() => 'Its clock does not wait for you.'}
+        fact={() => 'The timer is still running.'}
         isUrgent
       />
       <Group title="Passed, but not handed in" lessons={unsent} isUrgent />

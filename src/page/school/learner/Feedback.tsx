@@ -20,7 +20,7 @@ export function Feedback({ classId, lesson }: { classId: string; lesson: string 
       {mark && <Mark {...mark} />}
       <Questions questions={questions} />
       {isArchived ? (
-        <p>This class is archived, so it takes no more questions.</p>
+        <p>This class is archived, so you cannot ask any more questions.</p>
       ) : questions.some(({ answer }) => answer === null) ? (
         <p role="status">Your question is waiting for an answer.</p>
       ) : (

@@ -40,8 +40,8 @@ export function GradesPage({ classId }: { classId: string }) {
                 You have <b>{totalText(total)}</b>.{' '}
               </>
             )}
-            A lesson is in your total from its deadline. One without a deadline counts as 0 until you hand it in. To get
-            a grade, open a lesson and choose “Hand in”. Your best submission counts.
+            A lesson counts in your total once it is due. A lesson with no deadline counts as 0 until you hand it in. To
+            get a grade, open a lesson and choose “Hand in”. Your best submission counts.
           </p>
           <p>
             <Link href={`/school/certificates/${classId}`}>Your signed certificates</Link>
@@ -80,11 +80,11 @@ function OtherClass({ classId, name }: { classId: string; name: string }) {
   const school = useSchool()
   const present = useCurrentClass()
   if (useIsArchived(classId))
-    return <p>This class is archived. Your grades stay, but you can no longer hand in to it.</p>
+    return <p>This class is archived. Your grades are kept, but you can no longer hand in work.</p>
   if (present?.id === classId) return null
   return (
     <p className={styles.row}>
-      {present ? `In this tab, you hand in to ${present.name}.` : 'You have not chosen the class to which you hand in.'}
+      {present ? `In this tab, you hand in to ${present.name}.` : 'You have not chosen a class to hand in to.'}
       <Button size="sm" onPress={() => school.chooseClass(classId)}>
         Work for {name}
       </Button>
@@ -160,7 +160,7 @@ function Submissions({ classId, standing }: Omit<GradeProps, 'place'>) {
       </ul>
       {data?.length === WORK_LIMITS.listed && (
         <p>
-          Earlier ones are in the download of <Link href="/school">your data</Link>.
+          Earlier submissions are in the download of <Link href="/school">your data</Link>.
         </p>
       )}
     </>

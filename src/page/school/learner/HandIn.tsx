@@ -19,7 +19,7 @@ import styles from './learner.module.css'
 const HandInDialog = lazyDialog(async () => ({ default: (await import('./HandInDialog.tsx')).HandInDialog }))
 const SignInDialog = lazyDialog(async () => ({ default: (await import('./HandInDialog.tsx')).SignInDialog }))
 
-const NO_GRADE = 'Check gives no grade'
+const NO_GRADE = 'Check is not graded'
 
 /** [SC15] The lesson's way to an official grade. Only a school has it. A drill has it once it is over. */
 export default function HandIn({ isDrill }: { isDrill?: boolean }) {
@@ -78,7 +78,7 @@ function AsMember({ isOpen, onOpen, onClose }: DialogState) {
   const { data: submissions, problem: notLoaded, reload } = useSubmissions(id)
   const { isOwed, isBusy, problem, handIn } = useHandIn(reload)
   const step = isBusy ? 'Handing in…' : isKnown ? 'Not handed in yet' : 'Hand in for a grade'
-  useLastStep(isOwed && step, problem === '' ? NO_GRADE : 'Handing in has failed', onOpen)
+  useLastStep(isOwed && step, problem === '' ? NO_GRADE : 'The hand-in failed', onOpen)
 
   // Another device may have handed in since, and the deadline may have passed.
   useEffect(() => {
@@ -90,7 +90,7 @@ function AsMember({ isOpen, onOpen, onClose }: DialogState) {
   const told = useRef('')
   useEffect(() => {
     if (problem !== '' && problem !== told.current && !isOpen)
-      toast(`Handing in has failed. ${problem}`, 'failed', { title: 'Hand in again', run: onOpen })
+      toast(`The hand-in failed. ${problem}`, 'failed', { title: 'Hand in again', run: onOpen })
     told.current = problem
   }, [problem, isOpen, onOpen])
 
@@ -129,7 +129,7 @@ function useArrivingGrade(latest: OwnSubmission | undefined, isShown: boolean): 
       const outcome = result.isUngraded
         ? 'could not be graded'
         : result.isHeld
-          ? 'has arrived. Its result is held back for now'
+          ? 'was received. Its result is held back for now'
           : `has earned ${pointsText(result.points, result.pointsMax)}`
       plainToast(`Your submission ${outcome}. “${sitting ? 'Get a grade' : 'Hand in'}” shows the details.`)
     }

@@ -36,7 +36,7 @@ export function HandInDialog({ latest, isBusy, problem, onHandIn, onClose }: Han
         <p>
           {sitting
             ? 'The school replays your sitting to grade it. That can take a few minutes.'
-            : 'The school grades your files as they are now. It may add checks and seeds that this page does not have.'}{' '}
+            : 'The school grades your files as they are now. It may run extra checks, and use other random seeds.'}{' '}
           Your instructors see what you hand in.
         </p>
         <ClassChoice />
@@ -44,7 +44,7 @@ export function HandInDialog({ latest, isBusy, problem, onHandIn, onClose }: Han
           <p className={styles.soft}>
             <Link href={`/school/grades/${present.id}`}>Your grade in {present.name}</Link>
             {standing && `: ${gradeText(standing).toLowerCase()}. ${rulesText(standing, { withPrice: false })}`}
-            {standing?.due && !standing.lateNow && ' Work that arrives within the deadline’s minute is on time.'}
+            {standing?.due && !standing.lateNow && ' Work is on time until the end of the deadline’s minute.'}
             {isUnknown && ' could not be loaded, nor could the deadline and your attempts.'}
           </p>
         )}
@@ -80,8 +80,8 @@ function UncountedEdits() {
   if (uncounted.length === 0) return null
   return (
     <p className={styles.warning} role="alert">
-      Your edits to {uncounted.join(', ')} will not count: the school uses the lesson’s own files instead. So does
-      Check. If your work needs those edits, move them to a file without a lock first.
+      Your edits to {uncounted.join(', ')} will not count: the school, like Check, uses the lesson’s original files. If
+      your work needs those edits, move them to an unlocked file first.
     </p>
   )
 }
@@ -91,7 +91,7 @@ function Cost({ standing }: { standing: OwnStanding }) {
   const { sitting } = useLesson()
   const files = useWorkspace((workspace) => workspace.files)
   if (!sitting && isHandedIn(standing, fingerprintSubmission(files)))
-    return <p>You have handed in these files. Sending them again takes no further attempt.</p>
+    return <p>You have already handed in these files. Resending them does not use an attempt.</p>
   const warning = warningText(standing)
   return warning === '' ? null : <p className={styles.warning}>{warning}</p>
 }

@@ -37,11 +37,11 @@ export function LessonRules() {
             <>
               : <b>{standing.isSitting ? 'your exam is running' : stateText(standing)}.</b>{' '}
               {standing.regrade && `${standing.regrade.text} `}
-              {standing.isSitting ? 'Its clock does not wait for you.' : rulesText(standing)}
+              {standing.isSitting ? 'The timer is still running.' : rulesText(standing)}
               {isBeforeCheck &&
                 canImprove(standing) &&
                 handsInByItself(present, standing) &&
-                ' Work that passes Check is handed in for you.'}
+                ' Work that passes Check is handed in automatically.'}
             </>
           )}
           {!standing && (problem === '' ? '.' : `: your grade and deadline could not be loaded. ${problem}`)}

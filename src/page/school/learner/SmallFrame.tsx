@@ -20,7 +20,7 @@ function onFullScreen(changed: () => void): () => void {
 
 const enterFullScreen = (): Promise<void> =>
   document.documentElement.requestFullscreen().catch(() => {
-    throw new Error('The browser has refused full screen.')
+    throw new Error('The browser blocked full screen.')
   })
 
 /** [SC79] Offers the ways out of a learning platform's frame, if that is small. A SCORM package cannot leave its frame. */

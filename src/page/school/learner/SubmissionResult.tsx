@@ -54,16 +54,16 @@ export function SubmissionResult({ submission: { at, result }, counts, pointsMax
       </p>
       {result !== null && result.points > 0 && pointsMax !== undefined && result.pointsMax !== pointsMax && (
         <p className={styles.soft}>
-          It got {pointsText(result.points, result.pointsMax)} when it was graded. The lesson’s maximum has changed
-          since, and the result keeps its share.
+          This submission got {pointsText(result.points, result.pointsMax)} when it was graded. The lesson’s maximum has
+          changed since, so the result was scaled to match.
         </p>
       )}
       {result?.isHeld && result.checks.length > 0 && (
         <p>
           {failures.length === 0
-            ? 'It passes the checks that you can run.'
-            : 'It fails some of the checks that you can run.'}{' '}
-          The grade, and any further checks, come when the results are released.
+            ? 'Your work passes the checks that you can run.'
+            : 'Your work fails some of the checks that you can run.'}{' '}
+          The grade, and any further checks, appear when the results are released.
         </p>
       )}
       {result?.uncounted && <p className={styles.warning}>{uncountedText(result.uncounted)}</p>}

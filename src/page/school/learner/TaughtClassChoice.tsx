@@ -13,7 +13,7 @@ export function TaughtClassChoice() {
         {present && <Link href={`/school/teach/${present.id}`}>Open the class</Link>}
       </div>
       <ClassChoice />
-      <p className={styles.soft}>This page shows the lessons as that class has them.</p>
+      <p className={styles.soft}>This page will show that class’s editions of the lessons.</p>
     </section>
   )
 }

@@ -27,7 +27,7 @@ export default function WorkBars({ work }: { work: SchoolWork }) {
         <TopBar
           label="Connection"
           title={problem}
-          text="Your work is kept here and sent later. Work from other devices may be missing."
+          text="Your work is saved in this browser, and sent to the school later. Work from other devices may be missing."
         >
           <Button size="sm" onPress={() => void work.sync()}>
             Retry now
@@ -58,7 +58,7 @@ function GuestOffer({ work }: { work: SchoolWork }) {
     <TopBar
       label="Earlier work"
       title="This browser has work from before you signed in."
-      text={problem || 'If it is yours, bring it along. Nothing is overwritten.'}
+      text={problem || 'If it is yours, add it to your account. Nothing is overwritten.'}
     >
       <Button size="sm" variant="primary" aria-busy={isBusy} onPress={() => !isBusy && run(work.bringGuestWork)}>
         Add it to my account

@@ -77,7 +77,7 @@ function DeleteDialog({ account, onClose }: { account: Account; onClose(): void 
 
 const Kept = ({ classes }: KeptRecords) =>
   classes.length === 0 ? (
-    <p>No class has grades that rest on your work or your decisions, so the school keeps nothing.</p>
+    <p>No class has grades based on your work or your decisions, so the school keeps nothing.</p>
   ) : (
     <>
       <p>
@@ -90,8 +90,8 @@ const Kept = ({ classes }: KeptRecords) =>
         ))}
       </ul>
       <p>
-        Only the school’s owner can erase those records. Until then, they return if you come back, and the attempts that
-        you have used still count.
+        Only the school’s owner can erase those records. Until then, they are restored if you rejoin, and the attempts
+        that you have used still count.
       </p>
     </>
   )

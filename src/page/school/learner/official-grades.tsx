@@ -81,7 +81,7 @@ function badgeOf(standing: OwnStanding, isUnsent: boolean): ReactNode {
     )
   if (waiting > 0) return <Badge>Waiting for its grade</Badge>
   if (standing.doubt !== '') return <Badge meaning="degraded">Handed in, no grade yet</Badge>
-  if (awaitsRelease(standing)) return <Badge>Handed in, results to come</Badge>
+  if (awaitsRelease(standing)) return <Badge>Handed in, results pending</Badge>
   return isLate && !isExcused && !isOverridden && <Badge>Handed in late</Badge>
 }
 

@@ -1,7 +1,7 @@
 /** [SC22] What the pages say about the work that reaches the school. */
 
 export const ABOUT_CHECK =
-  'When you press Check while online, your instructors see the result and your files, and can help. It is not graded.'
+  'When you press Check while online, your instructors see the result and your files, so they can help. Check is not graded.'
 
 const DRAFTS = 'The school stores your drafts and progress, so that they follow you to other devices.'
 

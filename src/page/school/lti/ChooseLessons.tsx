@@ -60,7 +60,7 @@ export function ChooseLessons({ choice: { ticket, isMultiple, lessons } }: { cho
         </fieldset>
         <fieldset className={styles.choices}>
           <legend>
-            The total follows the class’s grading scheme. In the platform, count either it or the lessons, not both.
+            The total follows the class’s grading scheme. In the platform, count the total or the lessons, not both.
           </legend>
           {option(TOTAL, 'The total')}
         </fieldset>

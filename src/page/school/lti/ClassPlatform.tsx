@@ -24,7 +24,7 @@ export function ClassPlatform({ classId }: { classId: string }) {
   const { data, problem, reload } = useResource<LinkedClass | null>(path, () => POLL)
   const [change, setChange] = useState<RosterChange>()
   if (data === undefined) return <Problem text={problem} />
-  if (data === null) return <p>This class does not come from a learning platform. The owner can connect one by LTI.</p>
+  if (data === null) return <p>This class is not linked to a learning platform. The owner can connect one by LTI.</p>
   return (
     <>
       <Section title="Grades in the platform">
@@ -57,7 +57,7 @@ export function ClassPlatform({ classId }: { classId: string }) {
               <div>
                 <b>{title}</b>
                 <p className={styles.soft}>
-                  Its grades stay in the school until you add it to the platform’s course, and open it there.
+                  To send this lesson’s grades, add the lesson to the platform’s course and open it there.
                 </p>
               </div>
               <Badge meaning="degraded">No column</Badge>

@@ -75,7 +75,7 @@ export function PlatformsPage() {
                     button="Remove"
                     onConfirm={() => school.request('DELETE', `${PATH}/${one.id}`).then(reload)}
                   >
-                    Nobody can sign in through it any more, and it gets no more grades. Accounts and classes are kept.
+                    The platform will no longer sign people in or receive grades. Accounts and classes are kept.
                   </Confirm>
                 </li>
               ))}

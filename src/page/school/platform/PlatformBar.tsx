@@ -2,15 +2,15 @@ import type { ReactNode } from 'react'
 import { Link, useRoute } from 'wouter'
 import { useStore } from 'zustand/react'
 import { useAppStores } from '../../shared/hooks.tsx'
-import type { PlatformStore } from '../../shared/stores/learning-platform.ts'
+import type { PlatformApp } from './stores/state.ts'
 import { Button, classes, InlineCode, Mark } from '../../design/index.ts'
 import { filesMessage, resultMessage, type Message } from './messages.ts'
 import styles from './PlatformBar.module.css'
 
 /** Says on every page what the learning platform has, what it lacks, and what to do about that. */
-export function PlatformBar({ platform }: { platform: PlatformStore }) {
+export function PlatformBar() {
+  const { cards, platform } = useAppStores<PlatformApp>()
   const state = useStore(platform)
-  const { cards } = useAppStores()
   const [, lesson] = useRoute('/lesson/:part/:name/*?')
   const [, sitting] = useRoute('/sitting/:part/:name/:how?')
   const route = lesson ?? sitting

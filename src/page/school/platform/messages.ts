@@ -1,5 +1,5 @@
 import type { LessonCard } from '../../shared/stores/contract.ts'
-import type { PlatformState } from '../../shared/stores/learning-platform.ts'
+import type { PlatformState } from './stores/state.ts'
 
 export interface Message {
   isWarning: boolean
@@ -27,14 +27,14 @@ export function resultMessage(state: PlatformState, open: string | null, cards: 
   if (!state.isRecorded) {
     return warning(
       'Your learning platform records nothing in this session.',
-      'It has opened this page for preview or review.',
+      'The platform opened this page in preview or review mode.',
     )
   }
   const title = cards.find(({ id }) => id === lesson)?.title
   if (lesson !== null && open !== null && open !== lesson) {
     return warning(
       'Your learning platform has not received this lesson’s result.',
-      `This window reports only “${title ?? lesson}”. ` +
+      `This window sends results only for “${title ?? lesson}”. ` +
         'Open this lesson from the platform, in this browser, to send its result.',
     )
   }

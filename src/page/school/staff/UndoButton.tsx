@@ -25,7 +25,7 @@ export function UndoButton({ action, text, onUndone }: Props) {
   const undo = async ({ reason }: Record<string, string>) => {
     await school.request('POST', path, { reason })
     closeDialog(() => setOpen(false))
-    toast('The action is undone.')
+    toast('The action was undone.')
     await onUndone()
   }
   return (
@@ -38,7 +38,8 @@ export function UndoButton({ action, text, onUndone }: Props) {
           <div className={common.stack}>
             <p>{text}</p>
             <p className={common.soft}>
-              Everything that was saved with it is undone too. It stays in the history, where you can bring it back.
+              Other changes that were saved together with this action are undone too. You can restore the action from
+              the history.
             </p>
             <ShownEffect {...preview} />
             {preview.problem === '' && (

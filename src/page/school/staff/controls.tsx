@@ -103,7 +103,7 @@ export function useDownload(): (path: string, file: string, method?: 'POST') => 
   const school = useSchool()
   return async (path, file, method) => {
     const content = await (await school.send(method ?? 'GET', path)).blob().catch(() => {
-      throw new Error('The download broke off, and nothing was saved. Try again.')
+      throw new Error('The download was interrupted, and nothing was saved. Try again.')
     })
     saveAs(file, content, content.type)
   }
@@ -120,3 +120,11 @@ export function DownloadButton({ onPress, children }: { onPress(): Promise<unkno
     </>
   )
 }
+
+/** The options of a `select`, each as its value and its title. */
+export const Options = ({ of }: { of: readonly (readonly [value: string | number, title: string])[] }) =>
+  of.map(([value, title]) => (
+    <option key={value} value={value}>
+      {title}
+    </option>
+  ))

@@ -43,7 +43,7 @@ export function policyText({ opens, due, late, penaltyPerDay, attempts, extraMin
 export function decisionText(decision: Partial<Decision>): string {
   const { points, excused, extension, late, extraAttempts = 0, extraMinutes = 0, bonus = 0, comment = '' } = decision
   return joinWithDots(
-    points != null && `${plural(roundToHundredths(points), 'point')} by hand`,
+    points != null && `Override: ${plural(roundToHundredths(points), 'point')}`,
     bonus > 0 && plural(roundToHundredths(bonus), 'bonus point'),
     excused === true && 'Excused',
     extension != null && `Extension until ${timeText(extension)}`,

@@ -19,7 +19,7 @@ const BATCH = 500_000
 const BEHIND: Ns = 30 * SECOND
 
 const OFFLINE =
-  'The school cannot be reached. Keep working: your actions are sent, and new emails arrive, once the connection is back.'
+  'The school cannot be reached. Keep working: once the connection is back, your actions will be sent and the exam’s new emails will arrive.'
 
 interface ExamLink {
   device: string

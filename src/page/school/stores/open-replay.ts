@@ -22,7 +22,7 @@ export async function openReplay(app: LessonApp, id: string, replay: Replay): Pr
 /** A learner's code as a link to a run, by which the page finds the starter that they had. */
 export function toReplayLink(lesson: string, { code }: Pick<Replay, 'code'>): RunLink {
   const { data: link } = runLinkSchema.safeParse({ lesson, ...code, seed: 1, commands: [], until: 0 })
-  if (link === undefined) throw new Error('One of its files has a name that no project can have. Ask the learner.')
+  if (link === undefined) throw new Error('A file in this work has an invalid name. Ask the learner to rename it.')
   return link
 }
 

@@ -19,8 +19,8 @@ export function Archive() {
     <Card title="Archive">
       <p className={styles.soft}>
         In an archived class, nobody can join, hand in, continue a reopened exam or defence, or change anything. Its
-        grades, downloads and certificates stay, and it can still be copied. Results that are held back stay hidden, so
-        finish marking and release them first. You can bring the class back at any time.
+        grades, downloads and certificates are kept, and it can still be copied. Results that are held back stay hidden,
+        so finish marking and release them first. You can bring the class back at any time.
       </p>
       <div>
         <Confirm
@@ -30,7 +30,7 @@ export function Archive() {
           preview={() => request}
           onConfirm={toggle}
         >
-          {isArchived ? 'Learners can join and hand in again.' : 'Nothing in it can change until you bring it back.'}
+          {isArchived ? 'Learners can join and hand in again.' : 'The class is read-only until you bring it back.'}
         </Confirm>
       </div>
     </Card>

@@ -8,7 +8,7 @@ import { dayText } from '../staff/times.ts'
 import { useClass } from '../staff/use-class.ts'
 
 function stateOf({ revoked, isReplaceable, links }: IssuedBadge): string {
-  if (revoked !== null) return `${isReplaceable ? 'A new one is allowed. ' : ''}Revoked: ${revoked}`
+  if (revoked !== null) return `${isReplaceable ? 'The learner may request a replacement. ' : ''}Revoked: ${revoked}`
   return links === null ? 'Withdrawn by its holder' : 'Valid'
 }
 
@@ -22,7 +22,7 @@ export function ClassBadges() {
     <Section title="Signed certificates">
       <Problem text={problem} />
       {badges?.length === 0 && (
-        <p>Nobody has one yet. Learners can ask for one when they have passed a part, the course or an exam.</p>
+        <p>No certificates yet. Learners can request one when they have passed a part, the course or an exam.</p>
       )}
       <ul className={styles.list}>
         {badges?.map((badge) => (
@@ -43,7 +43,7 @@ export function ClassBadges() {
                 fields={<Field label="Reason, which is public" name="reason" required />}
                 onConfirm={(values) => school.request('POST', `${path}/${badge.id}/revocation`, values).then(reload)}
               >
-                It becomes invalid for good, and they get no new one until you allow it. Name nobody in the reason.
+                This is permanent, and a new certificate needs your approval. Do not put names in the reason.
               </Confirm>
             )}
             {isInstructor && badge.revoked !== null && !badge.isReplaceable && (
@@ -53,7 +53,7 @@ export function ClassBadges() {
                 button="Allow it"
                 onConfirm={() => school.request('POST', `${path}/${badge.id}/replacement`).then(reload)}
               >
-                They can ask for one if their grades suffice. This one stays revoked.
+                They can request a new certificate if their grades qualify. This one stays revoked.
               </Confirm>
             )}
           </li>

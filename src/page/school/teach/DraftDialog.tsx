@@ -25,7 +25,7 @@ export function DraftDialog({ title, isEdited, onClose, children }: Props) {
           </>
         }
       >
-        They have not been saved.
+        Your changes have not been saved.
       </Dialog>
     </Dialog>
   )

@@ -5,7 +5,7 @@ import { Problem } from '../parts.tsx'
 import { useResource } from '../use-resource.ts'
 import { useSchool } from '../use-school.ts'
 import { UndoButton } from '../staff/UndoButton.tsx'
-import { Loading, Pager, Select, Stale } from '../staff/controls.tsx'
+import { Loading, Options, Pager, Select, Stale } from '../staff/controls.tsx'
 import styles from './History.module.css'
 import common from '../staff/teach.module.css'
 import { timeText } from '../staff/times.ts'
@@ -31,8 +31,8 @@ const KINDS: Record<HistoryEntry['kind'], string> = {
 function textOf(entry: HistoryEntry): string {
   if (entry.kind === 'policy') return entry.policy ? policyText(entry.policy) : 'Back to the course’s rules'
   if (entry.kind !== 'decision') return entry.text
-  const left = decisionText(entry.decision) || 'No exception any more'
-  return entry.removesPoints ? `Points by hand removed · ${left}` : left
+  const left = decisionText(entry.decision) || 'No exceptions remain'
+  return entry.removesPoints ? `Override removed · ${left}` : left
 }
 
 /** [SC5] Who changed what, when and why. */
@@ -49,11 +49,7 @@ export function ClassHistory() {
           onChange={({ target }) => setSought({ ...sought, user: target.value })}
         >
           <option value="">Everybody</option>
-          {roster?.members.map((member) => (
-            <option key={member.id} value={member.id}>
-              {nameAndNumber(member)}
-            </option>
-          ))}
+          <Options of={roster?.members.map((member) => [member.id, nameAndNumber(member)]) ?? []} />
         </Select>
         <Select
           label="Lesson"
@@ -61,11 +57,7 @@ export function ClassHistory() {
           onChange={({ target }) => setSought({ ...sought, lesson: target.value })}
         >
           <option value="">All lessons</option>
-          {overview.lessons.map(({ lesson, title }) => (
-            <option key={lesson} value={lesson}>
-              {title}
-            </option>
-          ))}
+          <Options of={overview.lessons.map(({ lesson, title }) => [lesson, title])} />
         </Select>
         {sought.user === '' && <p className={common.aside}>Choose a learner to see their submissions too.</p>}
       </div>

@@ -7,7 +7,7 @@ import { Button } from '../../design/index.ts'
 import { Form } from '../parts.tsx'
 import { useResource } from '../use-resource.ts'
 import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
-import { Loading, Select } from '../staff/controls.tsx'
+import { Loading, Options, Select } from '../staff/controls.tsx'
 import { Conflict } from './lessons/Conflict.tsx'
 import { Publishing } from './lessons/Publishing.tsx'
 import styles from '../staff/teach.module.css'
@@ -39,7 +39,7 @@ export default function PublishLesson(props: PublishProps) {
   if (inClass === undefined)
     return account.isOwner ? (
       <p>
-        The school has no class yet. <Link href="/school">Create one</Link>, and come back.
+        The school has no classes yet. <Link href="/school">Create one</Link>, and come back.
       </p>
     ) : (
       <p>Only the instructors of a class can publish its lessons. Download the folder, and send it to one of them.</p>
@@ -48,11 +48,7 @@ export default function PublishLesson(props: PublishProps) {
     <div className={styles.stack}>
       {taught.length > 1 && (
         <Select label="Class" value={inClass.id} onChange={({ target }) => setChosen(target.value)}>
-          {taught.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
+          <Options of={taught.map(({ id, name }) => [id, name])} />
         </Select>
       )}
       <ToClass key={inClass.id} {...props} classId={inClass.id} name={inClass.name} />
@@ -95,12 +91,12 @@ function ToClass(props: PublishProps & { classId: string; name: string }) {
     <>
       <p>
         {current ? `This corrects “${current.title}” for ${name}.` : `This is a new lesson for ${name}.`} The school
-        proves it first, and shows what it does to grades. Learners see nothing until you confirm.
+        first tests the lesson, and shows how it affects grades. Learners see nothing until you confirm.
       </p>
       {waiting && (
         <p>
           {waiting.by ?? 'Somebody'} uploaded this lesson on {timeText(waiting.at)}, and it is not published yet.{' '}
-          {waiting.id === ownUpload ? 'It lacks any later edits.' : 'That upload comes from another draft.'}{' '}
+          {waiting.id === ownUpload ? 'That upload lacks any later edits.' : 'That upload comes from another draft.'}{' '}
           <Button size="sm" onPress={() => setUpload(waiting)}>
             Continue with it
           </Button>

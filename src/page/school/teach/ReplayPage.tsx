@@ -56,8 +56,10 @@ function About({ classId, replay }: { classId: string; replay: Replay }) {
   const outcome = (): string => {
     if (status === 'running') return 'The checks are running in your browser.'
     if (status !== 'done') return 'The checks could not run. The Checks panel says why.'
-    if (failure) return `It fails “${failure.title}”: ${failure.message}`
-    return recorded ? `It passes here, but failed “${recorded.title}”: ${recorded.message}` : 'It passes all checks.'
+    if (failure) return `This work fails “${failure.title}”: ${failure.message}`
+    return recorded
+      ? `This work passes here, but had failed “${recorded.title}”: ${recorded.message}`
+      : 'This work passes all checks.'
   }
   return (
     <>

@@ -13,21 +13,21 @@ import { TIME_ZONE } from '../staff/times.ts'
 import { useClass } from '../staff/use-class.ts'
 
 const SWITCHES = [
-  { name: 'isOpen', label: 'Open enrolment', hint: 'The class is listed on the sign-in page, and needs no link.' },
+  { name: 'isOpen', label: 'Open enrolment', hint: 'Anybody can join the class from the sign-in page.' },
   {
     name: 'isRosterOnly',
     label: 'Admit only those on the roster',
-    hint: 'Once you import one, a new learner needs their personal link, or single sign-on with a number or an address from it.',
+    hint: 'Once you import a roster, new learners need their personal link, or single sign-on with a listed number or email.',
   },
   {
     name: 'handsInOnPass',
     label: 'Hand in on a pass',
-    hint: 'Where attempts are unlimited, work that passes its checks is handed in by itself.',
+    hint: 'Where attempts are unlimited, work that passes its checks is handed in automatically.',
   },
   {
     name: 'holdsCertificate',
     label: 'Hold back the course’s certificate',
-    hint: 'Use this while lessons are still to be added, so that nobody is certified for all of them too early.',
+    hint: 'Use this while lessons are still to be added, so that nobody gets the certificate too early.',
   },
 ] as const
 
@@ -103,7 +103,7 @@ function NextTerm() {
       <Form button="Copy the class" onSubmit={copy}>
         <div className={styles.fields}>
           <Field label="Name of the copy" name="name" required />
-          <Field label="Days by which its dates move" name="days" type="number" min={0} required defaultValue={YEAR} />
+          <Field label="Days to shift the dates by" name="days" type="number" min={0} required defaultValue={YEAR} />
         </div>
       </Form>
     </Card>

@@ -30,7 +30,7 @@ export function SecretsChoice({ secrets, isIncluded, onChange }: ChoiceProps) {
     <div>
       <label className={styles.choice}>
         <input type="checkbox" checked={isIncluded} onChange={(event) => onChange(event.target.checked)} />
-        Include these secrets, instead of stand-ins for them
+        Include these secrets, instead of placeholders
       </label>
       <SecretList secrets={secrets} />
     </div>

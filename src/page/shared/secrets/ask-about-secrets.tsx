@@ -23,7 +23,7 @@ export function askAboutSecrets(secrets: readonly Secret[], { what, whyWhole }: 
   }
   root.render(
     <Dialog
-      title={`Put your secrets into this ${what}?`}
+      title={`Include your secrets in this ${what}?`}
       isOpen
       onClose={answer('cancel')}
       actions={
@@ -37,7 +37,7 @@ export function askAboutSecrets(secrets: readonly Secret[], { what, whyWhole }: 
     >
       <p>
         These values look like passwords, keys or private addresses, and anybody who gets the {what} could read them.{' '}
-        {whyWhole ?? `If you leave them out, the ${what} has stand-ins for them, and your own files stay as they are.`}
+        {whyWhole ?? `If you leave them out, the ${what} has placeholders instead. Your own files stay as they are.`}
       </p>
       <SecretList secrets={secrets} />
     </Dialog>,

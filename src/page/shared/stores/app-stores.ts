@@ -1,6 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonCard, RunLink, Lesson, Glossary, LessonSearchText } from './contract.ts'
-import type { PlatformStore } from './learning-platform.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { SchoolWork } from './school/work.ts'
 import type { SettingsStore } from './settings.ts'
@@ -21,8 +20,8 @@ export interface AppStores {
   host: string | null
   /** The host's full address. The page does not connect to it until the learner has agreed. */
   hostAddress: string | null
-  /** The learning platform that has opened the page; null if the learner opened it. */
-  platform: PlatformStore | null
+  /** The learning platform that has opened the page; null if the learner opened it. Its own area knows its state. */
+  platform: object | null
   /** The school that serves the page; null on a static site. */
   school: SchoolClient | null
   /** Only where somebody has signed in to a school. */

@@ -26,5 +26,5 @@ export function placeProblem(path: string, files: ProjectFiles): string {
     .slice(0, -1)
     .map((_, i, all) => all.slice(0, i + 1).join('/'))
   const file = parents.find((parent) => Object.hasOwn(files, parent))
-  return file === undefined ? '' : `${file} is a file, so nothing can be inside it.`
+  return file === undefined ? '' : `${file} is a file, so it cannot be used as a folder.`
 }

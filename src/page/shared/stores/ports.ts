@@ -1,6 +1,5 @@
 import type { Aid } from '../../../contract/lesson-progress.ts'
 import type { FileEdits } from './contract.ts'
-import type { PlatformStore } from './learning-platform.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { DraftStorage, Journal, TabChannel } from './storage/types.ts'
 import type { SiteVersions } from '../../../contract/sitting.ts'
@@ -14,7 +13,7 @@ export interface BasePorts {
   journal: Journal
   tabs: TabChannel
   /** The learning platform that has opened the page; undefined if the learner opened it. */
-  platform?: PlatformStore | undefined
+  platform?: object | undefined
   /** The school that serves the page; undefined on a static site. */
   school?: SchoolClient | undefined
   progress: ProgressStorage

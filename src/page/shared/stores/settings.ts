@@ -34,7 +34,7 @@ export const settingsSchema = z.object({
   /** The learner takes the course in a class. Null leaves it to the course. */
   inClass: z.nullable(z.boolean()),
   /** The path that the learner has chosen. Null leaves it to `corePath`. */
-  path: z.nullable(z.enum(['short', 'core', 'all'])),
+  path: z.nullable(z.enum(['short', 'on-call', 'core', 'all'])),
   /** The learner leaves out the lessons that are further study. Settings without a `path` have only this. */
   corePath: z.boolean(),
   /** Wrap long lines of code. */
@@ -56,7 +56,7 @@ export const settingsSchema = z.object({
 })
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
-/** The short course, the core path, or the whole course. */
+/** The short course, the on-call path, the core path, or the whole course. */
 export type PathName = NonNullable<Settings['path']>
 /** A block of the text, and how many of its pixels are scrolled out of view at the top. */
 export type ReadingPosition = Settings['reading'][string]

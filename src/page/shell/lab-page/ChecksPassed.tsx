@@ -1,5 +1,5 @@
 import { checksUnderWay, summariseChecks } from '../../shared/stores/progress/check-summary.ts'
-import { passedEarlier } from '../../lesson/stores/passed-earlier.ts'
+import { passedEarlier } from '../../lab/stores/passed-earlier.ts'
 import { useCheckCount, useChecks, useLesson, useWorkspace } from '../../lab/index.ts'
 import { useProgress } from '../../shared/hooks.tsx'
 import { countPassedChecks } from '../../course/stores/passed-steps.ts'

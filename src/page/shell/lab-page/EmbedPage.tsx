@@ -89,7 +89,7 @@ function Start({ shared }: { shared: SharedRunView }) {
       <Button variant="primary" icon={<Play />} onPress={() => void run.getState().start()}>
         {hasRun(shared.store.getState().link) ? 'Replay this run' : 'Run this lab'}
       </Button>
-      <p>These Python services run in your browser. The first start downloads Python and its libraries.</p>
+      <p>These Python services run in your browser. The first run downloads Python and its libraries.</p>
     </div>
   )
 }

@@ -1,22 +1,18 @@
-import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
 import { Suspense } from 'react'
 import { useAppStores } from '../../shared/hooks.tsx'
 import { useLesson, useLessonStores } from '../../lab/index.ts'
-import { Brand } from '../../shared/brand/Brand.tsx'
-import { useCommand } from '../../workbench/commands/use-command.ts'
-import { IconButton } from '../../design/index.ts'
+import { Brand } from '../../shared/Brand.tsx'
 import { PlaceButton } from '../../device/places/PlaceButton.tsx'
 import { DeployButton } from '../../sittings/lazy-sitting.ts'
-import { ThemeButton } from '../../shared/ThemeButton.tsx'
 import { useSchoolSlots } from '../../shared/school-slots.ts'
 import { useIsPhone, useIsTablet, useMediaQuery } from '../../shared/use-media-query.ts'
 import { LayoutSwitch } from '../../workbench/LayoutSwitch.tsx'
-import { LessonSteps } from '../../lesson/LessonSteps.tsx'
 import { LessonTitle } from '../../lesson/LessonTitle.tsx'
 import { Outline } from '../../lesson/Outline.tsx'
 import { anchorOf, useIsShown } from '../../workbench/introduced-controls.ts'
 import { ChecksPassed } from './ChecksPassed.tsx'
 import { ControlsSwitch } from './ControlsSwitch.tsx'
+import { PageMenu } from '../../workbench/PageMenu.tsx'
 import { RunControls } from '../../workbench/RunControls.tsx'
 import { lazyPart } from '../../design/lazy.tsx'
 import type { ProjectStores } from '../../playground/stores/types.ts'
@@ -27,17 +23,15 @@ const ProjectHeader = lazyPart(() => import('../../playground/ProjectHeader.tsx'
 
 export function LessonHeader() {
   const lesson = useLesson()
-  const { sitting, playground, shared } = useLessonStores<ProjectStores & SittingStores>()
+  const { sitting, playground } = useLessonStores<ProjectStores & SittingStores>()
   const { school, platform } = useAppStores()
   const { handIn } = useSchoolSlots()
   const day = sitting?.getState().record.day
   const isPhone = useIsPhone()
-  // [SC79] In a learning platform's frame, the title needs the room of what the palette also offers.
+  // [SC79] In a learning platform's frame, the title needs the room of the buttons' words.
   const isTablet = useIsTablet()
   const isTight = (useMediaQuery('(max-width: 1100px)') && Boolean(school ?? platform)) || isPhone || isTablet
   const hasNavigation = useIsShown('navigation')
-  const hasExtras = hasNavigation && !isTight
-  const command = useCommand()
   return (
     <header className={styles.header} data-crowded={school ? '' : undefined}>
       <Brand compact={isTight} />
@@ -53,7 +47,7 @@ export function LessonHeader() {
               : { id: '', title: day, part: { id: '', title: 'The incident of the day', order: 0 } }
           }
         >
-          {sitting === undefined && <Outline />}
+          {sitting === undefined && <Outline isTight={isTight} />}
         </LessonTitle>
       )}
       {playground === undefined && <ChecksPassed />}
@@ -76,22 +70,8 @@ export function LessonHeader() {
       )}
       {handIn}
       <div className={styles.tools} style={{ anchorName: anchorOf('navigation') }}>
-        {!isPhone && !isTablet && hasNavigation && sitting === undefined && <LessonSteps />}
-        {hasExtras && sitting === undefined && playground === undefined && shared === null && (
-          <IconButton label="Open a copy in the playground" onPress={() => command('copy-to-playground')}>
-            <FlaskConical />
-          </IconButton>
-        )}
         {!(isPhone && hasNavigation) && <ControlsSwitch isTight={isTight} />}
-        <ThemeButton keys="Alt+T" />
-        {hasExtras && (
-          <IconButton label="Keyboard shortcuts" keys="?" onPress={() => command('keys')}>
-            <Keyboard />
-          </IconButton>
-        )}
-        <IconButton label="Command palette" keys="Ctrl+K" onPress={() => command('palette')}>
-          <CommandIcon />
-        </IconButton>
+        <PageMenu isTight={isTight} />
       </div>
     </header>
   )

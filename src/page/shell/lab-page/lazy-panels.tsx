@@ -26,7 +26,7 @@ function later<Props extends object>(name: keyof typeof TITLES): ComponentType<P
 }
 
 export const ServiceMap = later<{ snug?: boolean }>('ServiceMap')
-export const PanelDeck = later('PanelDeck')
+export const PanelDeck = later<{ onShowMap?: (() => void) | undefined }>('PanelDeck')
 export const TimeBar = later('TimeBar')
 
 /** The debugger and a comparison take the code's room, so the learner can also close them after a failure. */

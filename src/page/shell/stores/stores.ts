@@ -3,6 +3,9 @@ import type { CertificateApp } from '../../certificates/stores/open.ts'
 import type { ReminderStore, BackupApp } from '../../device/backup/stores/reminder.ts'
 import type { BackupPorts } from '../../device/backup/stores/types.ts'
 import type { DefenceApp } from '../../practice/defence/stores/defences.ts'
+import { inviteToDefence } from '../../practice/defence/stores/invitation.ts'
+import type { IncidentApp } from '../../incidents/stores/incidents.ts'
+import { inviteToIncident } from '../../incidents/stores/invitation.ts'
 import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import type { Draft } from '../../shared/stores/storage/types.ts'
 import type { BasePorts } from '../../shared/stores/ports.ts'
@@ -23,7 +26,7 @@ import type { SittingPorts } from '../../sittings/stores/ports.ts'
 
 export type StorePorts = EditorPorts & SittingPorts & HostPorts & SelfTestPorts & BackupPorts
 
-type LearningApp = ReviewApp & DefenceApp & PuzzleApp & SittingApp & CertificateApp & ExamApp
+type LearningApp = ReviewApp & DefenceApp & PuzzleApp & SittingApp & IncidentApp & CertificateApp & ExamApp
 type ToolsApp = EditorApp & PlaygroundApp & HostApp & SelfTestApp & BackupApp
 
 export type PageStores = LearningApp & ToolsApp & Pick<UnfinishedApp, 'workFinder'>
@@ -112,6 +115,16 @@ export function createStores(course: Course, ports: StorePorts): PageStores {
               openShared(lesson, link, settings, ports, { onReplaced: (own) => replaced.set(lesson.id, own) }),
             ),
       ),
+    openLab: whenClosed,
+    followUp: (lesson, passed) => ({
+      ...(!ports.school &&
+        inviteToIncident(
+          course.cards.find(({ id }) => id === lesson.id),
+          passed,
+          ports.activity,
+        )),
+      ...inviteToDefence(lesson, passed),
+    }),
     async latestSitting(lesson, isDaily) {
       const { sitting } = lesson
       if (sitting === undefined) return null
@@ -140,7 +153,7 @@ export function createStores(course: Course, ports: StorePorts): PageStores {
     studyDays: () => readStudyDays(ports.activity),
     certificates: async () => (await import('../../certificates/stores/open.ts')).openCertificates(course, ports),
     projects,
-    scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),
+    scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This site has no project templates.'))),
     selfTest: ports.selfTest,
     importProject: ports.importProject,
     renderReadme: ports.renderReadme,

@@ -35,7 +35,8 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
   // People copy numbers with spaces, commas or points between the groups of digits.
   const digits = typed.replaceAll(/[\s,.']/g, '')
   const isValid = /^\d*$/.test(digits) && Number(digits) <= MAX_SITTING_SEED
-  const isShort = usePathName() === 'short' && lesson.isInShortCourse && day === undefined && !isDealt
+  const path = usePathName()
+  const isShort = path === 'short' && lesson.isInShortCourse && day === undefined && !isDealt
   const taught = isShort ? lesson.shortCourseTasks : undefined
   const begin = () =>
     onBegin(digits !== '' ? Number(digits) : taught ? findSeedForTasks(rules, taught, randomSeed) : randomSeed())
@@ -52,15 +53,15 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
     >
       {children}
       {day !== undefined && (
-        <p>Everyone gets the same incident on {day}, and one attempt. The next one comes at midnight UTC.</p>
+        <p>Everyone gets the same incident on {day}, and one attempt. The next incident starts at midnight UTC.</p>
       )}
       {isShort ? (
         <p>
           This is part of the short course.
-          {taught && digits === '' && ' You get only a problem for which its lessons have prepared you.'}
+          {taught && digits === '' && ' The problem that you get is one that its lessons cover.'}
         </p>
       ) : (
-        <Prerequisites lessonId={lesson.id} />
+        day === undefined && !(path === 'on-call' && lesson.isOnCall) && <Prerequisites lessonId={lesson.id} />
       )}
       <ul className={styles.conditions}>
         <li>
@@ -70,7 +71,7 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
           {rules.count === 1 || day !== undefined
             ? 'An email tells you that something is wrong.'
             : `${rules.count} tasks arrive by email, one every ${countText(rules.every, 'minute')}.`}{' '}
-          Your edits count once you deploy them.
+          Your edits take effect only when you deploy them.
         </li>
         <li>{pauseWords(rules.pause)}</li>
         <li>{separateMarks(rules)}</li>
@@ -86,7 +87,7 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
             label={
               hasInstructor
                 ? 'Seed, if your instructor has given you one'
-                : 'Seed (optional): the same number draws the same tasks'
+                : 'Seed (optional): the same number always gives the same tasks'
             }
             inputMode="numeric"
             value={typed}
@@ -103,7 +104,7 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
 const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0]! % (MAX_SITTING_SEED + 1)
 
 function pauseWords(minutes: number | null): string {
-  if (minutes === null) return 'You can pause or close the tab at any time. That stops the clock.'
-  if (minutes === 0) return 'There is no pause. If you close the tab, the clock keeps running.'
-  return `You can pause for ${countText(minutes, 'minute')} in total, and a closed tab counts as a pause. After that, the clock keeps running. Keep the tab visible, because a browser may freeze a hidden one, which counts as closed.`
+  if (minutes === null) return 'You can pause or close the tab at any time. Either stops the clock.'
+  if (minutes === 0) return 'You cannot pause. If you close the tab, the clock keeps running.'
+  return `You can pause for ${countText(minutes, 'minute')} in total, and a closed tab counts as a pause. After that, the clock keeps running. Keep the tab visible: a browser may freeze a hidden tab, which also counts as a pause.`
 }

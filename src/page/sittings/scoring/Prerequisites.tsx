@@ -26,7 +26,7 @@ export function Prerequisites({ lessonId }: { lessonId: string }) {
       You should already know {first === last ? `part ${first}` : `parts ${first} to ${last}`} of the course.{' '}
       {isLoaded &&
         (unfinished.length === 0
-          ? `You have finished every ${name === 'core' ? 'core ' : ''}lesson there.`
+          ? `You have finished every ${name === 'core' ? 'core ' : ''}lesson in ${first === last ? 'that part' : 'those parts'}.`
           : 'Not finished yet: ')}
       {isLoaded &&
         unfinished.map(({ id, title }, i) => (

@@ -16,7 +16,7 @@ interface Hooks {
 }
 
 const UPDATED =
-  'The site has been updated since you handed in, so this result may differ from the one that you saw then. ' +
+  'The site has been updated since you handed in, so this result may differ from the one that you saw before. ' +
   'The file that you save is unchanged.'
 
 /**

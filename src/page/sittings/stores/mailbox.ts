@@ -42,7 +42,7 @@ export function listMails(
         deployment: seq,
         from: 'Deployments',
         subject: `A colleague has deployed ${service}`,
-        text: `Your editor has the new ${paths.join(' and ')}.`,
+        text: `Your editor now shows the new ${paths.join(' and ')}.`,
       },
     ]
   })

@@ -29,9 +29,9 @@ import type { SittingPorts } from './ports.ts'
 /** The most milliseconds between two saves of the clock. */
 const TICK = 500
 const REAL_TIME: Pace = { mode: 'paced', speed: 1 }
-const NOT_STORED = 'The browser does not store this sitting, so it is lost if this tab closes.'
+const NOT_STORED = 'The browser cannot store this sitting, so you will lose it if this tab closes.'
 const REPLACED = 'You have begun a new sitting in another tab. Reload this page to open it.'
-const ONLY_WHILE_RUNNING = 'You can act on the platform only while the clock runs.'
+const ONLY_WHILE_RUNNING = 'You can change the platform only while the clock is running.'
 
 interface Inputs {
   plan: Plan
@@ -411,7 +411,7 @@ export class Session {
     this.#deploying = kubectl
     if (refused.length > 0)
       this.store.setState({
-        notice: `Not deployed: ${refused.join(', ')}. Only the code of your own services can change in a sitting.`,
+        notice: `Not deployed: ${refused.join(', ')}. In a sitting, you can change only the code of your own services.`,
       })
     return deployed
   }
@@ -454,7 +454,7 @@ export class Session {
       if (last < 0 || isMachineFailure(detail)) return this.#stall(goal)
       this.keep({ commands: commands.slice(0, last) })
       this.store.setState({
-        notice: `Your last change stopped the whole lab, so it was rolled back: ${detail}`,
+        notice: `Your last code change crashed the whole lab, so that change and your later actions were rolled back: ${detail}`,
       })
     }
     this.#replayAll(goal)

@@ -1,14 +1,13 @@
 import type { AppStores } from '../../shared/stores/app-stores.ts'
 import type { LessonStores } from '../../lab/index.ts'
-import { BOUNDARIES, CODE_SHARE, ENLARGE_KEYS, isTextFolded } from '../layout.ts'
-import { releaseLayout, switchLayout } from '../layout-mode.ts'
+import { ENLARGE_KEYS, isTextFolded } from '../layout.ts'
+import { switchLayout } from '../layout-mode.ts'
 import type { Command } from '../../shared/command.ts'
 
 /** The commands that divide the room between the text, the code and the lab. */
 export function layoutCommands(app: AppStores, stores: LessonStores): Command[] {
   const settings = app.settings.getState()
   const { enlarged, enlarge } = stores.ui.getState()
-  const { 'code-above': kept, ...others } = settings.layout[BOUNDARIES] ?? {}
   return [
     {
       id: 'layout',
@@ -23,21 +22,6 @@ export function layoutCommands(app: AppStores, stores: LessonStores): Command[] 
       group: 'View',
       paletteOnly: true,
       run: () => settings.setControls(settings.controls === 'all' ? 'gradual' : 'all'),
-    },
-    {
-      id: 'release-layout',
-      title: 'Let each step choose the layout again',
-      group: 'View',
-      paletteOnly: true,
-      enabled: stores.lesson.id in settings.layouts,
-      run: () => releaseLayout(app, stores),
-    },
-    {
-      id: 'keep-lab',
-      title: kept === undefined ? 'Keep the lab open while I write' : 'Let the lab make room while I write',
-      group: 'View',
-      paletteOnly: true,
-      run: () => settings.setLayout(BOUNDARIES, kept === undefined ? { ...others, 'code-above': CODE_SHARE } : others),
     },
     {
       id: 'fold-prose',

@@ -14,7 +14,7 @@ export async function applyEditsNow(
     const parts = [
       restarted.length > 0 && `${verb} ${restarted.join(', ')}.`,
       held.length > 0 && `${heldBackText(held)}.`,
-      stale && 'The new setup takes effect when you run the lab again.',
+      stale && 'The new configuration takes effect when you run the lab again.',
     ].filter((part) => part !== false)
     return `Saved. ${parts.length === 0 ? 'The lab is running your latest code.' : parts.join(' ')}`
   }

@@ -50,7 +50,7 @@ export async function undoOrAsk(
   if (result.kind === 'done') onDone()
   else if (result.kind === 'refused') tell(`Nothing was undone. ${result.why}`)
   else
-    tell(`Undoing this would also take away your later edits of ${result.paths.join(', ')}.`, {
+    tell(`Undoing this would also discard your later edits to ${result.paths.join(', ')}.`, {
       title: 'Undo anyway',
       run: () => void undoOrAsk(workspace, loss, tell, onDone, true),
     })

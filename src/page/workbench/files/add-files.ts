@@ -16,7 +16,7 @@ export function pickFiles(onPick: (files: File[]) => void): void {
 export async function addFiles(workspace: WorkspaceStore, picked: readonly File[], tell: ShowToast): Promise<void> {
   if (picked.length === 0) return
   if (picked.reduce((sum, { size }) => sum + size, 0) > LIMITS.folderBytes)
-    return tell(`Nothing was added: a project holds at most ${LIMITS.folderBytes / 2 ** 20} MB.`)
+    return tell(`Nothing was added: a project can be at most ${LIMITS.folderBytes / 2 ** 20} MB.`)
   const folder = workspace.getState().active.replace(/[^/]*$/, '')
   const edits: FileEdits = {}
   for (const file of picked) {

@@ -16,7 +16,7 @@ export function LinkDialog({ link, onClose }: { link: string; onClose(): void })
         </Button>
       }
     >
-      <p>The link could not be copied. Copy it from here: it holds {RUN_LINK_CONTENT}.</p>
+      <p>The link could not be copied. Copy it from here. It contains {RUN_LINK_CONTENT}.</p>
       <textarea
         className={styles.link}
         readOnly

@@ -27,7 +27,7 @@ export async function copyLink(
   const link = buildShareUrl(path)
   try {
     await navigator.clipboard.writeText(link)
-    toast(`Link copied, ${link.length.toLocaleString('en')} characters. It holds ${RUN_LINK_CONTENT}.`)
+    toast(`Link copied, ${link.length.toLocaleString('en')} characters. It contains ${RUN_LINK_CONTENT}.`)
   } catch {
     // Pages served over plain HTTP cannot use the clipboard, and some browsers ask for permission.
     show(link)

@@ -115,7 +115,7 @@ export function useLabStatus({ live, source }: Pick<Moment, 'live' | 'source'>):
   const isOfCheck = source.kind === 'check'
   return useMemo(() => {
     const reason = isOfCheck
-      ? 'That check’s lab has ended.'
+      ? 'This is a recording of a check, so you cannot act in it.'
       : shared
         ? 'A shared run cannot be changed.'
         : 'A lab outside this page cannot go back in time.'
@@ -123,7 +123,7 @@ export function useLabStatus({ live, source }: Pick<Moment, 'live' | 'source'>):
       ? 'The lab is not running.'
       : live || (canGoBack && !isOfCheck)
         ? ''
-        : `You are looking at the past. Go back to now first. ${reason}`
+        : `You are viewing an earlier moment. Go back to now first. ${reason}`
     return { canAct: why === '', running, why }
   }, [running, live, canGoBack, isOfCheck, shared])
 }

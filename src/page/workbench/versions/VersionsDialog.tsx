@@ -7,7 +7,7 @@ import { plainToast } from '../../design/index.ts'
 import { restoreVersion } from './restore.ts'
 import { VersionBrowser } from './VersionBrowser.tsx'
 
-const LIMIT = `Every Check keeps a version. This lesson keeps the latest ${MAX_VERSIONS}, and always the last one that passed.`
+const LIMIT = `Every Check saves a version of your files. This lesson keeps the latest ${MAX_VERSIONS}, and always the last one that passed.`
 
 /** [U59] Lists the versions that Check has kept, and compares one of them with the learner's present files. */
 export default function VersionsDialog({ onClose }: { onClose(): void }) {

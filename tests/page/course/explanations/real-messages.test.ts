@@ -36,8 +36,8 @@ const LINES: [RegExp, string][] = [
   [/^Topic|^Group Coordinator/, 'Kafka: a topic or coordinator is not available yet'],
   [/^Module/, 'No module of that name'],
   [/^ERROR: .*"api"/, 'Error loading ASGI app'],
-  [/^stock listens/, 'A service listens where nobody calls it'],
-  [/^payments listens/, 'A service listens where nobody calls it'],
+  [/^stock listens/, 'A service listens on the wrong address'],
+  [/^payments listens/, 'A service listens on the wrong address'],
   [/endless\(\)/, 'The code ran too long'],
 ]
 

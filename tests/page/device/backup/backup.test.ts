@@ -72,7 +72,7 @@ describe('[K18] a backup', () => {
       `Restored your files for “${lesson.title}”.`,
       'Restored 1 project: “Shop”.',
       expect.stringContaining('Restored your unfinished sitting of “part/exam”.'),
-      'Restored 1 incident of the day.',
+      'Restored your results for 1 incident of the day.',
       'Restored 1 solved puzzle.',
       'Restored your answers in 1 lesson.',
       'Restored the settings that you had not changed in this browser.',
@@ -210,7 +210,7 @@ describe('[K19] restoring', () => {
     const text = await (await withEverything()).app.saveProgress()
     const said = await open().restore(text.replace('/wD+', '?'))
     expect(said[0]).toContain('projects.0.files.model.onnx')
-    expect(said).toContain('Restored 1 incident of the day.')
+    expect(said).toContain('Restored your results for 1 incident of the day.')
   })
 
   it('reads a file with any value in any section, and refuses it if it is cut off anywhere', async () => {

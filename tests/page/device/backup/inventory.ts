@@ -66,6 +66,7 @@ export const WRITERS: Record<string, string[]> = {
   // This one imitates storage for a service's own page, in memory.
   'page/panels/preview/shim-storage.ts': [],
   'runtime/local/snapshot-cache.ts': ['STORE'],
+  'runtime/local/stored-files.ts': [],
 }
 
 export const isDeclared = (name: string): boolean => IN_BACKUP.includes(name) || Object.hasOwn(NOT_IN_BACKUP, name)

@@ -124,7 +124,7 @@ it('[H4] ends it when it is told to', async () => {
 })
 
 it('says so where nothing runs', async () => {
-  await expect(open(false)).rejects.toThrow('Nothing is running on the host. Its lab has ended')
+  await expect(open(false)).rejects.toThrow('Nothing is running on the host. Its lab has stopped')
 })
 
 const settled = (): Promise<void> =>
@@ -148,7 +148,7 @@ it('[H4] goes on with the lab that takes the place of one which its host has end
 })
 
 it.each([
-  [false, 'Its lab has ended', 7],
+  [false, 'Its lab has stopped', 7],
   ['gone', 'No host responds at localhost:4180.', 2],
 ] as const)(
   '[H4] says that its host has ended it where none follows (%s), and keeps its log',

@@ -7,7 +7,7 @@ import { checkResult } from '../../fake-runtime.ts'
 it('one reason for several failures is told once', () => {
   const broken = (id: string) => ({
     ...checkResult(id, 'failed'),
-    message: 'orders did not start: it ended with code 3 (orders/main.py:48)',
+    message: 'orders did not start: it exited with code 3 (orders/main.py:48)',
   })
   const results = [
     broken('a'),
@@ -55,7 +55,7 @@ it('lines of the learner’s own files are found in messages and tracebacks', ()
   const traceback =
     '  File "/app/main.py", line 12, in order\n  File "/usr/lib/python3.14/asyncio/base.py", line 7, in run'
   expect(findCodeReferences(traceback, find)).toEqual([{ path: 'orders/main.py', line: 12, from: 2, to: 30 }])
-  const message = 'it ended with code 3 (orders/main.py:48), see `orders/main.py:7`'
+  const message = 'it exited with code 3 (orders/main.py:48), see `orders/main.py:7`'
   expect(findCodeReferences(message, find).map(({ line, from, to }) => [line, message.slice(from, to)])).toEqual([
     [48, 'orders/main.py:48'],
     [7, '`orders/main.py:7`'],

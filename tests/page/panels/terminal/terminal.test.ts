@@ -104,7 +104,7 @@ describe('the terminal', () => {
 
   it.each([
     ['kill -HUP orders', 'kill supports -TERM (15) and -KILL (9), not -HUP'],
-    ['kill stock', 'there is no process stock. There are: orders, payments'],
+    ['kill stock', 'there is no process stock. Processes: orders, payments'],
     ['logs -x', "a lab's `logs` has no option -x. It has: -f --follow -n --tail"],
     ['logs -n', 'option requires an argument: -n'],
     ['ls a b c', 'ls [PROCESS] [FOLDER]. Processes: orders, payments'],
@@ -116,9 +116,9 @@ describe('the terminal', () => {
     ['curl', 'no URL specified'],
     ['ps > list.txt', 'bash: line 1: /project/list.txt: Read-only file system'],
     ['curl http://', 'http://: malformed URL'],
-    ['curl -H nonsense orders:8001', "a header is written 'Name: value': nonsense"],
+    ['curl -H nonsense orders:8001', "a header must have the form 'Name: value': nonsense"],
     ['echo "x', 'the quote " is never closed'],
-    ['curl orders:8001/?a=1&b=2', 'this terminal runs nothing in the background'],
+    ['curl orders:8001/?a=1&b=2', 'this terminal cannot run background jobs'],
     ['cd orders', 'cd: command not found'],
     ['while true; do help; done', 'its script ran 100000 commands without letting time pass'],
   ])('says what is wrong with: %s', async (line, words) => {
@@ -265,7 +265,7 @@ describe('the terminal', () => {
     )
     await asked
     expect(said()).toEqual([
-      'note: The response has 19.5 KiB. The log keeps only its first 16 KiB.',
+      'note: The response is 19.5 KiB. The log keeps only its first 16 KiB.',
       'out: HTTP/1.1 201 Created\nx: y\n\n{"id":1}',
     ])
     expect(state().busy).toBe(false)
@@ -383,11 +383,11 @@ describe('the terminal', () => {
       .last()
       .emit({ kind: 'process.exit', t: 3e9, process: 'orders', code: 0, cause: 'stop', detail: '' } as const)
     expect(state().prompt).toBe('$')
-    expect(said().at(-1)).toBe("note: orders has ended. You are back in the lab's shell.")
+    expect(said().at(-1)).toBe("note: orders has exited. You are back in the lab's shell.")
     await enter('python payments')
     await run.getState().stop()
     expect(state().prompt).toBe('$')
-    expect(said().at(-1)).toBe('note: The lab has ended. You are back in its shell.')
+    expect(said().at(-1)).toBe('note: The lab has stopped. You are back in its shell.')
   })
 
   it('python -c needs no empty line behind a block', async () => {
@@ -476,7 +476,7 @@ describe('the terminal', () => {
     runtime.last().emit(start('orders'))
     await enter('python orders')
     await enter('while True: pass')
-    expect(said().at(-1)).toBe('error: orders has ended (ran too long): its console is gone')
+    expect(said().at(-1)).toBe('error: orders has exited (ran too long): its console is closed')
   })
 
   it('remembers what was typed, also in the next lesson', async () => {

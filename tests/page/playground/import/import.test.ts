@@ -257,7 +257,7 @@ describe('GitHub', () => {
     const { github, from } = setUp()
     github.push('school/all', { main: { ...under('a/one/', SHOP), ...under('a/two/', SHOP) } })
     github.mostEntries = 6
-    await expect(from('school/all')).rejects.toThrow('more files than GitHub lists at once')
+    await expect(from('school/all')).rejects.toThrow('too many files for GitHub to list')
     expect((await from('school/all/tree/main/a/two')).files).toEqual(SHOP)
   })
 
@@ -269,7 +269,7 @@ describe('GitHub', () => {
     await expect(from('school/shop/tree/nope/x')).rejects.toThrow('no branch, tag or commit that matches nope/x')
     await expect(from('school/shop/tree/main/order')).rejects.toThrow('no folder or file order in main')
     github.onRaw = () => new Response('cut')
-    await expect(from('school/shop')).rejects.toThrow('arrived incomplete')
+    await expect(from('school/shop')).rejects.toThrow('was only partly downloaded')
   })
 
   it.each([403, 429] as const)('[PG12] says when the rate limit resets (%i)', async (limitStatus) => {

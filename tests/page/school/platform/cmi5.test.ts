@@ -91,7 +91,7 @@ describe('[K9] results in cmi5', () => {
     await settle()
     expect([lrs.refused, said(lrs)]).toEqual([[], ['initialized', 'passed', 'completed', 'terminated']])
     await expect(open(launch).begin()).rejects.toMatchObject({
-      message: expect.stringContaining('Open this page again'),
+      message: expect.stringContaining('Reopen this page'),
       canRetry: false,
     })
     await expect(tab(lrs)(launch).begin()).rejects.toThrow('The token was handed out before.')
@@ -105,11 +105,11 @@ describe('[K9] results in cmi5', () => {
     lrs.isDown = false
     await session.begin()
     lrs.isDown = true
-    await expect(session.report(whole)).rejects.toThrow('It cannot be reached')
+    await expect(session.report(whole)).rejects.toThrow('The platform cannot be reached')
     lrs.isDown = false
     // The statement arrives, but the response is lost.
     lrs.isMute = true
-    await expect(session.report(whole)).rejects.toThrow('It cannot be reached')
+    await expect(session.report(whole)).rejects.toThrow('The platform cannot be reached')
     lrs.isMute = false
     await session.report(whole)
     expect([lrs.refused, said(lrs)]).toEqual([[], ['initialized', 'passed', 'completed']])
@@ -139,7 +139,7 @@ describe('[K9] the address that a cmi5 platform opens', () => {
     [{ endpoint: 'http://lms.example/' }, 'http://lms.example/, without encryption'],
     [{ fetch: 'http://localhost.example/' }, 'without encryption'],
     [{ fetch: 'file:///etc/passwd' }, 'without encryption'],
-    [{ actor: 'jane' }, 'who you are'],
+    [{ actor: 'jane' }, 'does not identify you'],
     [{ registration: '' }, 'is missing its `registration`'],
   ])('is refused with the reason: %j', (changes, reason) => {
     expect(() => readLaunch(searchOf(changes))).toThrow(reason)

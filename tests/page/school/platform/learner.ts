@@ -4,7 +4,7 @@ import { syncProgressToPlatform } from '../../../../src/page/school/platform/ada
 import type { Session } from '../../../../src/page/school/platform/adapters/session.ts'
 import type { Lesson } from '../../../../src/contract/lesson.ts'
 import { createStores } from '../../../../src/page/shell/stores/stores.ts'
-import { initialPlatformState } from '../../../../src/page/shared/stores/learning-platform.ts'
+import { initialPlatformState } from '../../../../src/page/school/platform/stores/state.ts'
 import { filesMessage, resultMessage, type Message } from '../../../../src/page/school/platform/messages.ts'
 import { fakeBrowser, lesson } from '../../fakes.ts'
 

@@ -68,7 +68,7 @@ describe('[K9] [K12] the work of a learner', () => {
   })
 
   it.each([
-    ['scorm', 'This page was opened outside it.'],
+    ['scorm', 'This page was opened outside the platform.'],
     ['cmi5', 'is missing its `endpoint`'],
   ])('goes on without a platform, and the learner reads why it hears nothing (%s)', (kind, why) => {
     page('?lesson=01-a/01-b')

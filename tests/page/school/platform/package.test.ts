@@ -185,7 +185,7 @@ describe('[K9] a package for a learning platform', () => {
       /has a SCO for each lesson.*delete all of your learners' results.*with --per-lesson/,
     )
     expect(describeLostScos(whole, lessons)).toMatch(/has one SCO for the course.*without --per-lesson/)
-    expect(describeLostScos(lessons, lessons.slice(1))).toContain(`1 lesson that the course now lacks: ${lessons[0]}`)
+    expect(describeLostScos(lessons, lessons.slice(1))).toContain(`1 lesson no longer in the course: ${lessons[0]}`)
     expect(formatScormAdvice(whole)).toContain('build with --per-lesson')
     expect(formatScormAdvice(lessons)).toContain('"Learning objects"')
     for (const scos of [whole, lessons]) expect(formatScormAdvice(scos)).toMatch(/"New window"[^]*"Height" to 100%/)
@@ -198,7 +198,7 @@ describe('[K9] a package for a learning platform', () => {
     const refused = await faultline(dir, 'build', '--lms', 'scorm', '--out', 'notes.zip')
     expect([refused.code, refused.stderr]).toEqual([
       2,
-      expect.stringContaining('notes.zip exists, and is no package of a course'),
+      expect.stringContaining('notes.zip already exists and is not a course package'),
     ])
     expect(readFileSync(path.join(dir, 'notes.zip'), 'utf8')).toBe('mine')
     // A package may be replaced, so the error here is about the course.

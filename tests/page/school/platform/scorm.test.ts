@@ -99,8 +99,8 @@ it('[K11] a partial score that was earned with guards is the same in another bro
 
 describe('[K12] when a SCORM platform does not get a result', () => {
   it.each([
-    ['down', 'It cannot be reached'],
-    ['refusing', 'It reported “General Exception”'],
+    ['down', 'The platform cannot be reached'],
+    ['refusing', 'The platform reported “General Exception”'],
   ] as const)('the page says so, retries, and says when it has arrived (%s)', async (network, reason) => {
     const player = new Player()
     const page = await freshBrowser().open(player.launch())
@@ -143,7 +143,7 @@ describe('[K12] when a SCORM platform does not get a result', () => {
     // scorm-again goes on storing after LMSFinish. After a reset it answers as Moodle does then: error 301.
     player.api.reset()
     await page.earn(first)
-    expect(page.says()).toMatch(/did not receive your latest result. Your session there has ended/)
+    expect(page.says()).toMatch(/did not receive your latest result. Your platform session has ended/)
     await browser.open(player.launch())
     expect(inMoodle(player)).toEqual([12.5, false])
   })
@@ -173,7 +173,9 @@ describe('[K12] when a SCORM platform does not get a result', () => {
     const [ofFirst, ofSecond, browser] = [new Player(), new Player(), freshBrowser()]
     const page = await browser.open(ofFirst.launch(), { only: first.id })
     await page.earn(second)
-    expect(page.says(second.id)).toContain('has not received this lesson’s result. This window reports only “first”')
+    expect(page.says(second.id)).toContain(
+      'has not received this lesson’s result. This window sends results only for “first”',
+    )
     await browser.open(ofSecond.launch(), { only: second.id })
     expect([inMoodle(ofFirst), inMoodle(ofSecond)]).toEqual([
       [0, false],

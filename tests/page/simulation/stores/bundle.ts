@@ -8,7 +8,7 @@ import type { start } from './page.ts'
 const REPLACED =
   /^virtual:(lessons|reviews)$|\/(local-runtime|locator|authoring|earlier-editions|early-text)\.tsx?$|(^\.|adapters)\/packages\.ts$/
 const UNUSED =
-  /^virtual:|\/(self-test\/adapters\/index|adapters\/in-page|experiment\/adapters\/tools|remote\/index|web-container|edition-world|export-project|package-installer|scaffold\/index|defence\/adapters\/open)\.ts$/
+  /^virtual:|\/(self-test\/adapters\/index|adapters\/in-page|experiment\/adapters\/tools|remote\/index|web-container|edition-world|export-project|package-installer|scaffold\/index|(defence|incidents)\/adapters\/(open|download))\.ts$/
 
 const standIns: Plugin = {
   name: 'stand-ins',

@@ -11,6 +11,7 @@ import { hasPassed } from '../../../../src/page/lab/stores/checks.ts'
 import { isLive } from '../../../../src/page/lab/stores/run/state.ts'
 import type { Session } from '../../../../src/page/shared/stores/school/client.ts'
 import type { LatestSitting } from '../../../../src/page/sittings/stores/open.ts'
+import { dueReviewOf } from '../../../../src/page/practice/daily/stores/due.ts'
 import { unfinishedOf } from '../../../../src/page/course/stores/unfinished.ts'
 import type { Button, Person, Place, Screen } from '../browser.ts'
 import { listAccountButtons, listDeskButtons, type Buttons, type Question } from './buttons.ts'
@@ -58,7 +59,10 @@ export class Page {
   }
 
   /** Reads anew what the first page would list. */
-  refresh = (): Promise<void> => unfinishedOf(this.#app).getState().refresh(isAsked)
+  refresh = (): Promise<void> =>
+    unfinishedOf(this.#app)
+      .getState()
+      .refresh(() => dueReviewOf(this.#app).getState().refresh(isAsked))
 
   killSandbox = killSandbox
 
@@ -139,7 +143,8 @@ export class Page {
   }
 
   #listUnfinished(): Place[] {
-    const { lessons, sittings, review } = unfinishedOf(this.#app).getState()
+    const { lessons, sittings } = unfinishedOf(this.#app).getState()
+    const { review } = dueReviewOf(this.#app).getState()
     const ids = [...lessons, ...sittings.map(({ lessonId }) => lessonId)]
     const desks = Object.entries(site.ids).flatMap(([place, id]) => (ids.includes(id) ? [place as Place] : []))
     return typeof review === 'object' && review?.today.length ? [...desks, 'review'] : desks
@@ -153,7 +158,7 @@ export class Page {
     if (question) return { confirm: () => (ask(undefined), question.confirm()), cancel: () => ask(undefined) }
     if (stores) return listDeskButtons(app, stores, ask)
     if (latest) return { begin: () => (latest.status() === 'none' && latest.begin(1), this.show(place)) }
-    const { review } = unfinishedOf(app).getState()
+    const { review } = dueReviewOf(app).getState()
     const item = place === 'review' && typeof review === 'object' && review?.today[0]
     if (item) return { answer: async () => (await app.dailyReview!()).record(item, 'again') }
     return place === 'account' ? listAccountButtons(app, ask) : {}

@@ -6,7 +6,7 @@ export const HTTP: Explanation[] = [
     title: '422 Unprocessable Content',
     phrases: ['422', 'unprocessable', 'detail … type … loc … msg', 'RequestValidationError'],
     isGeneral: true,
-    meaning: 'The request does not fit the handler’s parameters, so FastAPI refused it without running the handler.',
+    meaning: 'The request does not match the handler’s parameters, so FastAPI rejected it without running the handler.',
     cause:
       'A field is missing or has the wrong type. A parameter of a simple type, such as `int`, is read from the path or query, not the body.',
     fix: 'Read `loc` in the response, which says where FastAPI looked. Declare a body as a Pydantic model, and send it with `json=`.',
@@ -18,7 +18,7 @@ export const HTTP: Explanation[] = [
     meaning:
       'With 404, no route has this path, or the handler found nothing. With 405, the path has no route for this method.',
     cause:
-      'The decorator has another path or method, the path lacks its leading `/`, or the router was never included.',
+      'The decorator has a different path or method, the path lacks its leading `/`, or the router was never included.',
     fix: 'Compare the request with the decorator. FastAPI’s own 404 says exactly `{"detail":"Not Found"}`; any other text comes from a handler.',
   },
   {
@@ -33,7 +33,7 @@ export const HTTP: Explanation[] = [
     title: 'ResponseValidationError',
     phrases: ['ResponseValidationError', "'loc': ('response'"],
     meaning:
-      'What the handler returned does not fit its return type or `response_model`, so the caller got status 500.',
+      'What the handler returned does not match its return type or `response_model`, so the caller got status 500.',
     cause:
       'A missing `return` or field, `return HTTPException(…)` in place of `raise`, or a row that expired at `commit()`.',
     fix: 'Read `loc` and `input` in the message. Return the declared model on every path, and call `session.refresh(row)` after a commit.',
@@ -56,8 +56,8 @@ export const HTTP: Explanation[] = [
       'errors.pydantic.dev',
     ],
     isGeneral: true,
-    meaning: 'Data does not fit a model. The message names each field, what is wrong with it, and the input.',
-    cause: 'A field is missing or has another name or type. In a settings class, an environment variable is not set.',
+    meaning: 'The data does not match a model. The message names each field, what is wrong with it, and the input.',
+    cause: 'A field is missing or has the wrong name or type. In a settings class, an environment variable is not set.',
     fix: 'Correct the data, or give an optional field a default: `note: str | None = None`. Without `= None`, it is still required.',
   },
   {
@@ -70,7 +70,7 @@ export const HTTP: Explanation[] = [
       'Connect call failed',
     ],
     isGeneral: true,
-    meaning: 'No connection was made, so the request was never sent. Usually, nothing listens at that host and port.',
+    meaning: 'No connection was made, so the request was never sent. Usually, nothing listens on that host and port.',
     cause:
       'The other service has crashed or is still starting, or the port is wrong. Inside a service, `localhost` is that service itself.',
     fix: 'Read the other service’s log. Use its name and its own port from the Compose file, as in `http://stock:8000`. If a fault is the cause, handle the exception.',
@@ -79,8 +79,8 @@ export const HTTP: Explanation[] = [
     title: 'Name or service not known',
     phrases: ['Name or service not known', 'failure in name resolution', 'gaierror'],
     meaning: 'The host name in the address could not be resolved.',
-    cause: 'It is misspelt, that service is not running, or the two services share no network.',
-    fix: 'Use the service’s name exactly as the Compose file has it, and check that the service is running.',
+    cause: 'The name is misspelt, that service is not running, or the two services share no network.',
+    fix: 'Use the service’s name exactly as it is in the Compose file, and check that the service is running.',
   },
   {
     title: 'A call timed out',
@@ -96,14 +96,14 @@ export const HTTP: Explanation[] = [
     meaning:
       'The caller stopped waiting. After a `ReadTimeout`, the other service may still have carried out the request.',
     cause:
-      'That service is slow, or a fault is still active, such as a cut link. `PoolTimeout` means that all the client’s connections were busy.',
+      'The other service is slow, or a fault is still active, such as a cut link. `PoolTimeout` means that all the client’s connections were busy.',
     fix: 'Look for a fault on the map, and clear it if you have finished with it. In code, catch `TimeoutException`, and retry only what is safe to repeat.',
   },
   {
     title: 'HTTPStatusError',
     phrases: ['HTTPStatusError', 'Client error … for url', 'Server error … for url'],
     meaning: 'Another service sent an error response, and `raise_for_status()` turned it into an exception.',
-    cause: 'A 4xx status means that it refused your request, and a 5xx status that it failed.',
+    cause: 'A 4xx status means that the service rejected your request; a 5xx status means that it failed.',
     fix: 'Catch the exception, and use `error.response.status_code` to decide what your own caller gets. `except RequestError` does not catch it.',
   },
   {
@@ -111,6 +111,6 @@ export const HTTP: Explanation[] = [
     phrases: ['JSONDecodeError', 'Expecting value: line', 'Expecting property name'],
     meaning: 'The text is not JSON. At `char 0`, it is empty or does not even begin like JSON.',
     cause: '`.json()` was called on a 204 or on a plain-text error response, or a message was written with `str()`.',
-    fix: 'Check the status before you call `.json()`. Write messages with `json.dumps()`, and let a consumer set aside those that it cannot read.',
+    fix: 'Check the status before you call `.json()`. Write messages with `json.dumps()`, and let a consumer set aside any that it cannot parse.',
   },
 ]

@@ -18,7 +18,7 @@ export const LAB: Explanation[] = [
     fix: 'Put `app = FastAPI()` at the top level of that file, or change the command in the Compose file.',
   },
   {
-    title: 'A service listens where nobody calls it',
+    title: 'A service listens on the wrong address',
     phrases: [
       'listens on 127.0.0.1',
       'nothing outside of its container',
@@ -34,7 +34,7 @@ export const LAB: Explanation[] = [
     phrases: ['ran too long', 'loop ever end', 'ran without ever returning'],
     meaning: 'A service computed for so long without waiting for anything that the lab stopped it.',
     cause: 'A loop whose condition never changes, or one that polls without sleeping.',
-    fix: 'Make sure that the loop ends; the debugger shows its first rounds. In a polling loop, add `await asyncio.sleep(0.1)`.',
+    fix: 'Make sure that the loop ends; the debugger shows its first iterations. In a polling loop, add `await asyncio.sleep(0.1)`.',
   },
   {
     title: 'A call blocked the event loop',
@@ -60,6 +60,6 @@ export const LAB: Explanation[] = [
     isGeneral: true,
     meaning:
       'In the editor, Ctrl+Z (⌘Z on a Mac) undoes your latest edits. In a lesson, every Check also saves a version of your files.',
-    fix: 'Open the menu beside the file tabs. “Compare with an earlier version…” and “Back to my last passing version” restore saved versions. “Reset this file…” and “Reset all files…” bring back the starting code.',
+    fix: 'Open the menu beside the file tabs. “Compare with an earlier version…” and “Back to my last passing version” restore saved versions. “Reset this file…” and “Reset all files…” restore the starter code.',
   },
 ]

@@ -21,14 +21,14 @@ export const PYTHON: Explanation[] = [
     title: 'asyncio.run() cannot be called from a running event loop',
     phrases: ['from a running event loop', 'event loop is already running'],
     meaning: '`asyncio.run()` starts an event loop, but this thread already has one.',
-    cause: 'It is called in a handler, or while uvicorn imports your module.',
+    cause: '`asyncio.run()` is called in a handler, or while uvicorn imports your module.',
     fix: 'Use `await` instead. Move start-up work into the application’s `lifespan` function.',
   },
   {
     title: 'Task exception was never retrieved',
     phrases: ['never retrieved'],
-    meaning: 'A background task ended with an exception, and nothing awaited the task. The service runs on without it.',
-    cause: 'A consumer or another loop, started with `create_task()`, met an error that it does not handle.',
+    meaning: 'A background task ended with an exception, and nothing awaited the task. The service keeps running.',
+    cause: 'A consumer or another loop, started with `create_task()`, raised an error that it does not handle.',
     fix: 'Read the traceback below the message. If the loop should survive that error, catch and log it inside the loop.',
   },
   {

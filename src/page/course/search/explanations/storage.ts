@@ -6,7 +6,7 @@ export const STORAGE: Explanation[] = [
     title: 'IntegrityError',
     phrases: ['IntegrityError', 'constraint failed', 'violates … constraint', 'UniqueViolation'],
     meaning:
-      'The database refused a row that breaks a constraint: a duplicate key, a missing value or an unknown foreign key.',
+      'The database rejected a row that violates a constraint: a duplicate key, a missing value or an unknown foreign key.',
     cause:
       'A retry or a redelivered message inserted the same row again, or two requests both checked before either inserted.',
     fix: 'Keep the constraint. Catch `IntegrityError`, call `session.rollback()`, and then return the existing row or status 409.',
@@ -58,7 +58,7 @@ export const STORAGE: Explanation[] = [
     title: 'Kafka: CommitFailedError',
     phrases: ['CommitFailedError', 'Commit cannot be completed', 'UnknownMemberIdError', 'Heartbeat session expired'],
     meaning:
-      'The group gave this consumer’s partitions away before it committed, so its messages will be delivered again.',
+      'The group reassigned this consumer’s partitions before it committed, so its messages will be delivered again.',
     cause:
       'The consumer was silent for too long, because it blocked the event loop, took too long over a batch or lost its link.',
     fix: 'Avoid blocking calls, and fetch fewer messages at a time. Catch the error and carry on, with a handler that is safe to repeat.',
@@ -69,6 +69,6 @@ export const STORAGE: Explanation[] = [
     meaning:
       'The broker does not yet have the topic, or a coordinator for the consumer group. The client retries by itself.',
     cause: 'A new broker creates both on first use, so a few of these lines at start-up are harmless.',
-    fix: 'If they continue, compare the topic’s name in the producer and the consumer, and create it if the broker does not do so automatically.',
+    fix: 'If the lines keep appearing, compare the topic’s name in the producer and the consumer, and create it if the broker does not do so automatically.',
   },
 ]

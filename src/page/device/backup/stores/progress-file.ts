@@ -12,6 +12,12 @@ import type { LessonProgress } from '../../../shared/stores/ports.ts'
 import { settingsSchema, type Settings } from '../../../shared/stores/settings.ts'
 import { incidentSchema, type Incident } from '../../../sittings/stores/incident-history.ts'
 import { clockSchema, type SittingSnapshot } from '../../../sittings/stores/saved-sitting.ts'
+import {
+  openIncidentSchema,
+  postMortemSchema,
+  type OpenIncident,
+  type PostMortem,
+} from '../../../incidents/stores/schemas.ts'
 import type { LessonVersions, Version } from '../../../workbench/versions/stores/types.ts'
 
 /**
@@ -25,6 +31,9 @@ export interface ProgressFile {
   projects: Project[]
   sittings: BackedUpSitting[]
   incidents: Incident[]
+  /** At most one, with the files in its editor. */
+  openIncidents: BackedUpIncident[]
+  postMortems: PostMortem[]
   studyDays: string[]
   /** The ids of the solved puzzles. */
   puzzles: string[]
@@ -39,6 +48,8 @@ export interface BackedUpSitting extends SittingSnapshot {
   /** The files in its editor, including changes that were not deployed. */
   draft?: Draft
 }
+
+export type BackedUpIncident = OpenIncident & { draft?: Draft }
 
 const FORMAT = 'faultline-progress'
 const VERSION = 1
@@ -89,6 +100,8 @@ const contentSchema = z.object({
   projects: listOf(projectSchema),
   sittings: listOf(sittingSchema),
   incidents: listOf(incidentSchema),
+  openIncidents: listOf(z.extend(openIncidentSchema, { lessonId, draft: z.optional(draftSchema) })),
+  postMortems: listOf(postMortemSchema),
   studyDays: listOf(z.iso.date()),
   puzzles: listOf(text),
   answers: listOf(z.object({ lessonId, answers: z.array(text) })),
@@ -146,7 +159,7 @@ function requireLittleDamage(file: Record<string, unknown>): void {
 function whyNoBackup(source: string): string {
   const start = source.slice(0, 200)
   if (source.trim() === '' || start.includes(`"${FORMAT}"`))
-    return 'This backup is incomplete or damaged. Copy it again, or download a new one where you did the work.'
+    return 'This backup is incomplete or damaged. Copy it again, or download a new backup in the browser that has your work.'
   const what = start.includes('"faultline-sitting"') ? 'a sitting for grading, not a backup' : 'not a backup'
   return `This file is ${what}. ${CHOOSE}`
 }

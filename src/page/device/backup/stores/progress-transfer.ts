@@ -1,6 +1,7 @@
 import { canonicalJson } from '../../../../lib/canonical-json.ts'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { STORAGE_FULL_MESSAGE, draftsFromPassedWork, readDraft, restoreDraft } from './drafts.ts'
+import { backUpOpenIncidents, restoreOpenIncident, restorePostMortem } from './incidents.ts'
 import { backUpProjects, restoreProject } from './projects.ts'
 import { backUpSettings, restoreSettings } from './settings.ts'
 import { backUpSitting, getSittingName, restoreSitting } from './sittings.ts'
@@ -16,6 +17,7 @@ import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { isSharedLessonId } from '../../../shared/stores/reserved-lesson-ids.ts'
 import type { SettingsStore } from '../../../shared/stores/settings.ts'
 import { readIncidents, recordIncident } from '../../../sittings/stores/incident-history.ts'
+import { readPostMortems } from '../../../incidents/stores/log.ts'
 import { addStudyDays, readStudyDays } from '../../../shared/stores/progress/study-days.ts'
 
 interface App {
@@ -53,6 +55,8 @@ export async function saveProgress(app: App, ports: BackupPorts, warn = (_proble
     projects: projects ?? [],
     sittings: sittings.filter((sitting) => sitting !== null),
     incidents: readIncidents(ports.activity),
+    openIncidents: await backUpOpenIncidents(ports, warn),
+    postMortems: readPostMortems(ports.activity),
     studyDays: readStudyDays(ports.activity),
     puzzles: ports.solvedPuzzles?.read() ?? [],
     answers: lessons.flatMap((lessonId) => {
@@ -88,6 +92,8 @@ export async function loadProgress(text: string, app: App, ports: BackupPorts): 
   const restored: RestoreResult = {
     ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0, studyDays: 0 },
     ...{ puzzles: 0, versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
+    postMortems: 0,
+    openIncident: null,
     unknown: [...named].filter((id) => !isSharedLessonId(id) && !app.cards.some((card) => card.id === id)),
     hasSettings: restoreSettings(file.settings, app.settings),
   }
@@ -126,6 +132,12 @@ export async function loadProgress(text: string, app: App, ports: BackupPorts): 
     recordIncident(ports.activity, incident)
     if (!has()) throw new Error(STORAGE_FULL_MESSAGE)
     restored.incidents++
+  })
+  await each(file.postMortems, (postMortem) => {
+    if (restorePostMortem(postMortem, ports)) restored.postMortems++
+  })
+  await each(file.openIncidents, async (incident) => {
+    restored.openIncident = await restoreOpenIncident(incident, ports)
   })
   const daysBefore = readStudyDays(ports.activity).length
   if (!addStudyDays(ports.activity, file.studyDays)) restored.problem = STORAGE_FULL_MESSAGE

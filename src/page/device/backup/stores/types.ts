@@ -31,6 +31,9 @@ export interface RestoreResult {
   copies: string[]
   sittings: { name: string; outcome: SittingOutcome }[]
   incidents: number
+  postMortems: number
+  /** `kept`: this browser has an open incident of its own. Null if the backup has none that is new. */
+  openIncident: 'restored' | 'kept' | null
   studyDays: number
   puzzles: number
   answers: string[]

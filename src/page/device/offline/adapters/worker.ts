@@ -6,8 +6,9 @@
  * one. So an online page is always the newest, and each page gets only files of its own version. Offline, the page is
  * the last version that was stored completely.
  */
+import { LAB_CACHE_NAME } from '../../../../lib/site-file.ts'
 import type { ImageManifest } from '../../../../process/image.ts'
-import { isOfVersion, LAB_FOLDERS, LAB_CACHE_NAME, STORED_PAGE, withVersion } from '../stores/cache-format.ts'
+import { isOfVersion, LAB_FOLDERS, STORED_PAGE, withVersion } from '../stores/cache-format.ts'
 import type { StoredPage } from '../stores/cache-format.ts'
 import { whyNotFile } from '../stores/file-response.ts'
 import { listManifestAddresses } from './addresses.ts'
@@ -68,7 +69,7 @@ async function storePage(): Promise<void> {
       const reason = whyNotFile(file, response)
       if (reason !== null) throw new Error(`${file} is missing (${reason})`)
       if (file === INDEX && !(await response.clone().text()).includes(entry))
-        throw new Error(`${file} is of another version`)
+        throw new Error(`${file} belongs to another version of the site`)
       // Cloudflare Pages redirects index.html to its folder, and browsers refuse a redirected response for a navigation.
       await cache.put(address.href, response.redirected ? new Response(response.body, response) : response)
     }

@@ -1,8 +1,6 @@
 /** What the page and its service worker (src/page/device/offline/adapters/worker.ts) both know about the cache. */
 
-/** Holds the sandbox and other files that are too large to store before they are requested. */
-export const LAB_CACHE_NAME = 'faultline-labs'
-/** The folders of a site whose files are in that cache, besides the largest of assets/. */
+/** The folders of a site whose files are in the labs' cache (`LAB_CACHE_NAME`), besides the largest of assets/. */
 export const LAB_FOLDERS = ['authoring', 'editor', 'packages', 'sandbox']
 
 /** An entry of that cache, which the active worker writes: the page that it shows offline. */

@@ -31,7 +31,7 @@ export async function fetchFile(
       signal,
     })
     const reason = whyNotFile(name, response)
-    if (reason !== null) throw new WrongFile(`${name} is missing on the site (${reason})`)
+    if (reason !== null) throw new WrongFile(`${name} is missing from the site (${reason})`)
     const chunks: Uint8Array<ArrayBuffer>[] = []
     const reader = response.body!.getReader()
     for (let read = await reader.read(), bytes = 0; !read.done; read = await reader.read()) {

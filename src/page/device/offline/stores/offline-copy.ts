@@ -1,5 +1,6 @@
 /** [K25] This site's files in the browser's cache. Nothing else records what is available, so nothing can disagree. */
-import { isHashed, isOfVersion, LAB_FOLDERS, LAB_CACHE_NAME, STORED_PAGE, withVersion } from './cache-format.ts'
+import { LAB_CACHE_NAME } from '../../../../lib/site-file.ts'
+import { isHashed, isOfVersion, LAB_FOLDERS, STORED_PAGE, withVersion } from './cache-format.ts'
 import type { StoredPage } from './cache-format.ts'
 import { neededFiles, type NeededFile, type Site } from './needed-files.ts'
 import { resolveSiteUrl } from './site.ts'

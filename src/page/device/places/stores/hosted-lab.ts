@@ -42,7 +42,7 @@ export async function openHosted(
   const lesson: Lesson = {
     ...folderToLesson(host, {}),
     id: HOSTED_LESSON_ID,
-    part: { id: HOSTED_LESSON_ID, title: 'A host on this machine', order: 0 },
+    part: { id: HOSTED_LESSON_ID, title: 'A host on this computer', order: 0 },
     summary: 'The lab that faultline host runs. Your actions here apply to it directly; edit its files in its folder.',
   }
   const workspace = createWorkspace(lesson, null)

@@ -37,7 +37,7 @@ async function testStorage(): Promise<StepResult> {
   const database = await openDB(PROBE, 1, { upgrade: (opened) => void opened.createObjectStore('probe') })
   try {
     await database.put('probe', 'written', 'key')
-    if ((await database.get('probe', 'key')) !== 'written') throw new Error('IndexedDB has lost a value.')
+    if ((await database.get('probe', 'key')) !== 'written') throw new Error('IndexedDB lost a saved test value.')
   } finally {
     database.close()
     await deleteDB(PROBE)
@@ -61,7 +61,7 @@ async function testServiceWorker(base: URL): Promise<StepResult> {
     const { installing } = await navigator.serviceWorker.register(new URL('service-worker.js', base))
     if (installing === null || (await isInstalled(installing))) {
       await navigator.serviceWorker.ready
-      return passed('It is active, so lessons open without a network.')
+      return passed('The service worker is active, so lessons open without a network.')
     }
   } catch (error) {
     const failure = await failureIfMissing(['service-worker.js'], base)
@@ -71,7 +71,7 @@ async function testServiceWorker(base: URL): Promise<StepResult> {
   return (
     (await failureIfMissing(await filesOfPage(base), base)) ??
     failed(
-      'It could not store the page.',
+      'The service worker could not cache the page.',
       'The course still works online. The disk may be full, or the site in the middle of an update: repeat the test later.',
     )
   )

@@ -6,15 +6,15 @@ import { passed, type Step } from './step.ts'
 
 const STEPS: Record<BootStep, [title: string, success: (runtime: WebContainerRuntime) => string]> = {
   reach: ['Reach StackBlitz', () => 'The service responds.'],
-  boot: ['Boot a container', () => 'It has booted.'],
+  boot: ['Boot a container', () => 'The container has booted.'],
   probe: [
     'Run a program in it',
-    ({ facts }) => `Its input and output work. It runs Node.js ${facts()!.node}, with JSPI.`,
+    ({ facts }) => `Input and output work. The container runs Node.js ${facts()!.node}, with JSPI.`,
   ],
   copy: ['Copy the sandbox into it', ({ copiedBytes }) => `${Math.round(copiedBytes() / 1e6)} MB have been copied.`],
-  start: ['Start the host', () => 'It is waiting for messages.'],
+  start: ['Start the host', () => 'The host is waiting for messages.'],
   connect: ['Connect to the host', () => 'Messages pass in both directions.'],
-  python: ['Start Python', () => 'It runs in a thread, with the lab’s clock and random numbers.'],
+  python: ['Start Python', () => 'Python runs in a thread, with the lab’s clock and random numbers.'],
 }
 const HELP = 'Reload the page to try again. Labs still run in the built-in sandbox.'
 /** In seconds. Every step has its own deadline, with a better message. */

@@ -44,10 +44,12 @@ export function labSteps(
       if (first === undefined) hashes.set(lab, hash)
       else if (first !== hash)
         return failed(
-          `${detail} But the log hash is ${hash}, and it was ${first} in the built-in sandbox.`,
+          `${detail} But the run differs: the hash of its event log is ${hash}, and the built-in sandbox’s was ${first}.`,
           'Runs will not replay exactly here. Run labs in the page, and send in the report below.',
         )
-      return passed(`${detail} Log hash ${hash}${first === undefined ? '' : ', as in the built-in sandbox'}.`)
+      return passed(
+        `${detail} The hash of the run’s event log is ${hash}${first === undefined ? '' : ', as in the built-in sandbox'}.`,
+      )
     },
   })
   const requestFor = async (files: Files, seed = 1): Promise<RunRequest> => {

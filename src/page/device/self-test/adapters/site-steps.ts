@@ -20,7 +20,7 @@ export const siteSteps = (base: URL): Step[] => [
     id: 'files',
     title: 'The site’s files',
     limit: 60,
-    help: 'Check your connection. If it works, tell the site’s owner.',
+    help: 'Check your connection. If you are online, tell the site’s owner.',
     run: () => testFiles(base),
   },
   {

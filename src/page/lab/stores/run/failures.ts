@@ -13,7 +13,7 @@ export interface Failure {
 
 export const NOTHING_RUNS: Failure = {
   title: 'Nothing is running on the host',
-  detail: 'Its lab has ended, or none has been started.',
+  detail: 'Its lab has stopped, or was never started.',
   help: 'Start it again with `faultline host DIR`, then press Run to view it.',
 }
 
@@ -35,12 +35,12 @@ export const loadFailure = (error: unknown): Failure =>
   toUnreachableFailure(error) ?? {
     title: 'The sandbox did not load',
     detail: getErrorMessage(error),
-    help: 'Check that the page’s own files can be reached, then press Run to try again. Your edits are kept.',
+    help: 'Check your connection to this site, then press Run to try again. Your edits are saved.',
   }
 
 export const startFailure = (error: unknown): Failure =>
   toUnreachableFailure(error) ?? {
     title: 'The lab did not start',
     detail: getErrorMessage(error),
-    help: 'Press Run to try again. If that does not help, reload the page. Your edits are kept.',
+    help: 'Press Run to try again. If that does not help, reload the page. Your edits are saved.',
   }

@@ -1,17 +1,28 @@
-import { nameOfCheck } from '../../../../contract/check-names.ts'
+import { listStepChecks, nameOfCheck } from '../../../../contract/check-names.ts'
 import { isProvedFailure } from '../../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import { getHelpLimit, HELP_STEPS, includesStep, type HelpStep } from '../../../../contract/help.ts'
 import type { LessonStep } from '../../../../contract/lesson-steps.ts'
-import { summariseChecks } from '../../../shared/stores/progress/check-summary.ts'
+import { summariseChecks, type CheckSummary } from '../../../shared/stores/progress/check-summary.ts'
 import type { ChecksState, Locating } from '../../../lab/stores/checks.ts'
 import type { CheckResult, Lesson } from '../../../shared/stores/contract.ts'
 import { findStepFrontier } from '../../../lab/stores/step-results.ts'
-import type { UiState } from '../../../lab/stores/ui.ts'
 
-/** The id of the check that the learner has turned to last. */
-export const getChosenCheck = ({ source, help }: UiState): string | undefined =>
-  source.kind === 'check' ? source.id : Object.keys(help).at(-1)
+/** The number of the step that waits for a check by its name, counted from 1; 0 if there is none. */
+export const getStepNumber = ({ steps = [] }: Pick<Lesson, 'steps'>, check: string): number =>
+  steps.findIndex((step) => listStepChecks(step).includes(nameOfCheck(check))) + 1
+
+/**
+ * [U126] Puts failures in the order in which to fix them: what used to work, then step by step, then the rest. Hidden
+ * checks do not say why they failed, so they come last.
+ */
+export function orderFailures(lesson: Lesson, failures: readonly CheckSummary[]): CheckSummary[] {
+  const rank = ({ id, shown }: CheckSummary): number =>
+    shown.guard || lesson.milestone?.inherited?.includes(nameOfCheck(id))
+      ? 0
+      : getStepNumber(lesson, id) || Number.MAX_SAFE_INTEGER
+  return failures.toSorted((a, b) => Number(a.hidden) - Number(b.hidden) || rank(a) - rank(b))
+}
 
 /** The failure of the chosen check, or else the first in the Checks panel. */
 export function findCurrentFailure(
@@ -21,9 +32,9 @@ export function findCurrentFailure(
 ): CheckResult | undefined {
   const summaries = summariseChecks(results)
   const later = (status === 'done' && !step && findStepFrontier(lesson, summaries)?.later) || []
-  const failures = summaries.filter(isProvedFailure)
+  const failures = orderFailures(lesson, summaries.filter(isProvedFailure))
   const now = failures.filter((one) => !later.includes(one))
-  return (failures.find(({ id }) => id === chosen) ?? now.find(({ hidden }) => !hidden) ?? now[0])?.shown
+  return (failures.find(({ id }) => id === chosen) ?? now[0])?.shown
 }
 
 /** The first exercise that waits for this check, by its name or as one of all. */

@@ -88,7 +88,7 @@ function Alert({ alert, range, moment }: { alert: AlertView; range: TimeRange; m
         ))}
       </p>
       {summary !== '' && <p>{summary}</p>}
-      {spans.length === 0 && <p>Not active in this time range. Zoom out on the time bar to see when it was.</p>}
+      {spans.length === 0 && <p>Not active in this time range. Zoom out on the time bar to see when it was active.</p>}
       <div className={styles.track} hidden={spans.length === 0}>
         {spans.map(({ state, from, to, seq, value }) => {
           const until: Ns = to ?? moment.end

@@ -18,7 +18,7 @@ const PIECE = 1000
 /** An expression that takes longer, in ms, is given up. */
 const TIMEOUT_MS = 10_000
 const TOO_LONG: Failure = {
-  error: 'this takes too long',
+  error: 'the query takes too long',
   place: null,
   help: 'Query fewer series, or zoom in on the time bar.',
 }

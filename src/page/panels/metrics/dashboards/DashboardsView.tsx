@@ -29,7 +29,7 @@ export function DashboardsView({ moment }: { moment: Moment }) {
   if (!chosen)
     return (
       <EmptyState icon={<LayoutDashboard />} title="No dashboards yet">
-        To find them, Grafana needs a file in /etc/grafana/provisioning/dashboards that names their folder.
+        To find dashboards, Grafana needs a file in /etc/grafana/provisioning/dashboards that names their folder.
       </EmptyState>
     )
   return (
@@ -82,7 +82,7 @@ function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Mom
       {mistake && (
         <p
           className={styles.note}
-        >{`This is the last valid version: ${given.file} has a mistake in line ${mistake.line}.`}</p>
+        >{`This is the last valid version: ${given.file} has an error on line ${mistake.line}.`}</p>
       )}
       {missing.length > 0 && <p className={styles.note}>{`Not drawn: ${missing.join(', ')}.`}</p>}
       <div className={styles.variables}>

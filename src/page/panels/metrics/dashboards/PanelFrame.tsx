@@ -117,7 +117,7 @@ function emptyText({ targets }: Panel, hint: string): string {
   const isShort = targets.some(({ expression }) => /\[\$\{?__interval\b/.test(expression))
   return isShort
     ? 'A rate needs at least two values: write $__rate_interval instead of $__interval.'
-    : hint || 'No series matches its query in this time range.'
+    : hint || 'No series matches this panel’s query in this time range.'
 }
 
 /** A panel asks nothing before it comes into view. */

@@ -2,6 +2,7 @@ import { reduceValues } from '../../../../views/metrics/grafana/reduce.ts'
 import { displayFieldValue } from '../../../../views/metrics/grafana/field.ts'
 import type { Panel } from '../../../../views/metrics/grafana/panel.ts'
 import { buildPanelTable } from '../../../../views/metrics/grafana/table.ts'
+import { ColumnHeads } from '../../../design/ColumnHeads.tsx'
 import { classes, Mark } from '../../../design/index.ts'
 import chart from '../../charts/chart.module.css'
 import { thresholdColourToMeaning } from './colours.ts'
@@ -19,15 +20,7 @@ export function TablePanel({ panel, series }: { panel: Panel; series: readonly P
   return (
     <div className={classes(chart.scroll, styles.table)} role="group" aria-label={panel.title || 'Table'} tabIndex={0}>
       <table className={chart.table}>
-        <thead>
-          <tr>
-            {[...labels, ...queries].map(({ name, title }) => (
-              <th key={name} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeads titles={[...labels, ...queries].map(({ title }) => title)} />
         <tbody>
           {rows.slice(0, MAX_ROWS).map((row, i) => (
             <tr key={i}>

@@ -146,7 +146,7 @@ function Graph({
       {series.length > MAX_SERIES && (
         <p
           className={styles.remark}
-        >{`The first ${MAX_SERIES} of ${countText(series.length, 'series', 'series')}: aggregate them with sum by (...).`}</p>
+        >{`Showing the first ${MAX_SERIES} of ${countText(series.length, 'series', 'series')}: aggregate them with sum by (...).`}</p>
       )}
     </>
   )

@@ -2,6 +2,7 @@ import type { InstantAnswer } from '../../../../views/metrics/questions.ts'
 import { fullName } from '../../../../views/metrics/series-names.ts'
 import { plainText } from '../../../../views/metrics/units.ts'
 import { clockText, countText } from '../../../../views/reducers/index.ts'
+import { ColumnHeads } from '../../../design/ColumnHeads.tsx'
 import chart from '../../charts/chart.module.css'
 
 const MAX_ROWS = 200
@@ -12,16 +13,12 @@ export function InstantTable({ answer: { kind, rows } }: { answer: InstantAnswer
   return (
     <div className={chart.scroll} role="region" aria-label="Values" tabIndex={0}>
       <table className={chart.table}>
-        <thead>
-          <tr>
-            {labels.map((label) => (
-              <th key={label} scope="col">
-                {label === '__name__' ? 'metric' : label}
-              </th>
-            ))}
-            <th scope="col">{kind === 'matrix' ? 'values' : 'value'}</th>
-          </tr>
-        </thead>
+        <ColumnHeads
+          titles={[
+            ...labels.map((label) => (label === '__name__' ? 'metric' : label)),
+            kind === 'matrix' ? 'values' : 'value',
+          ]}
+        />
         <tbody>
           {rows.slice(0, MAX_ROWS).map((row) => (
             <tr key={fullName(row.labels)}>
@@ -43,7 +40,7 @@ export function InstantTable({ answer: { kind, rows } }: { answer: InstantAnswer
           ))}
         </tbody>
       </table>
-      {rows.length > MAX_ROWS && <p>{`The first ${MAX_ROWS} of ${countText(rows.length, 'series', 'series')}.`}</p>}
+      {rows.length > MAX_ROWS && <p>{`Showing ${MAX_ROWS} of ${countText(rows.length, 'series', 'series')}.`}</p>}
     </div>
   )
 }

@@ -88,7 +88,7 @@ export function ServiceCharts({ calls, range, moment, height }: ServiceChartsPro
             ))}
         </div>
       )}
-      <p>{`Requests to ${calls.service}, in steps of ${durationText(window)}.${hasErrors ? '' : ' None failed.'}`}</p>
+      <p>{`Requests to ${calls.service}, in intervals of ${durationText(window)}.${hasErrors ? '' : ' None failed.'}`}</p>
     </section>
   )
 }

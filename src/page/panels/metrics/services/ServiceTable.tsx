@@ -7,9 +7,9 @@ import { errorsText, rateText } from './formats.ts'
 import styles from './services.module.css'
 
 const COLUMNS: readonly { id: Column; title: string; help: string; format(value: number): string }[] = [
-  { id: 'requests', title: 'Requests', help: 'Requests that ended in this range', format: numberText },
+  { id: 'requests', title: 'Requests', help: 'Requests that completed in this range', format: numberText },
   { id: 'rate', title: 'Rate', help: 'Requests per second over this range', format: rateText },
-  { id: 'errors', title: 'Errors', help: 'The share that got a 5xx or no response', format: errorsText },
+  { id: 'errors', title: 'Errors', help: 'The share of requests that got a 5xx or no response', format: errorsText },
   { id: 'p50', title: 'p50', help: 'The median: half of the requests took at most this long', format: durationText },
   { id: 'p95', title: 'p95', help: '95 % of requests took at most this long', format: durationText },
   { id: 'p99', title: 'p99', help: '99 % of requests took at most this long', format: durationText },

@@ -28,13 +28,13 @@ export function ServicesView({ moment, height }: ViewProps) {
   if (rows.length === 0)
     return (
       <NoData title="No requests yet">
-        Send a request to a service. Once it has ended, this table shows how many requests each service gets, how many
-        fail, and how long they take.
+        Send a request to a service. Once the request completes, this table shows how many requests each service gets,
+        how many fail, and how long they take.
       </NoData>
     )
   if (range === null && moment.past)
     return (
-      <NoData title="No request had ended by this moment">Move the time bar forward, or choose “Whole run”.</NoData>
+      <NoData title="No request had completed by this moment">Move the time bar forward, or choose “Whole run”.</NoData>
     )
   const { service, values } = rows.find((row) => row.service === wanted) ?? firstBusy(rows)
   const calls = collectServiceCalls(view).services.find((one) => one.service === service)
@@ -58,7 +58,7 @@ export function ServicesView({ moment, height }: ViewProps) {
           height={Math.max(84, Math.min(240, height - (rows.length + 1) * ROW - AROUND))}
         />
       ) : (
-        <NoData title={`No request to ${service} ended in this range`}>Send one, or choose another range.</NoData>
+        <NoData title={`No request to ${service} completed in this range`}>Send one, or choose another range.</NoData>
       )}
       <p className={styles.note}>
         {silent.length > 0 && `No requests yet: ${[...new Set(silent)].join(', ')}. `}

@@ -71,7 +71,7 @@ export const COMMANDS: readonly TerminalCommand[] = [
   {
     name: 'logs',
     usage: 'logs [-f] [-n LINES] [PROCESS]',
-    help: 'shows the output; -f follows it until Ctrl+C',
+    help: 'shows the last 40 lines (or LINES) that the processes printed; -f follows new lines until Ctrl+C',
     words: processes,
     run: logs,
   },
@@ -79,14 +79,14 @@ export const COMMANDS: readonly TerminalCommand[] = [
   {
     name: 'python',
     usage: 'python PROCESS [-c CODE]',
-    help: 'opens a console in its main module; exit() leaves it',
+    help: 'opens a Python console inside a running process (exit() leaves it); -c runs CODE there instead',
     words: processes,
     run: python,
   },
   {
     name: 'pytest',
     usage: 'pytest [-k WORDS] [-x] [-q] [-v] [PATH]',
-    help: 'runs your own tests',
+    help: 'runs your own tests; -k selects them by name, -x stops at the first failure, -q prints less, -v more',
     details: PYTEST_HELP,
     words: (lab) => Object.keys(lab.project()).filter((path) => /(^|\/)test_[^/]*\.py$/.test(path)),
     run: (lab, args, _session, env) => pytest(lab, args, env),
@@ -108,21 +108,21 @@ export const COMMANDS: readonly TerminalCommand[] = [
   {
     name: 'kill',
     usage: 'kill [-TERM | -KILL] PROCESS',
-    help: 'sends SIGTERM or SIGKILL',
+    help: 'asks a process to stop (-TERM, the default), or crashes it at once (-KILL)',
     words: processes,
     run: kill,
   },
   {
     name: 'restart',
     usage: 'restart PROCESS',
-    help: 'starts it again',
+    help: 'restarts a process',
     words: processes,
     run: (lab, args) => restart(lab, args),
   },
   {
     name: 'docker',
     usage: DOCKER_USAGE,
-    help: 'shows the steps of a build, or the layers of an image',
+    help: 'build shows the steps of the Dockerfile in FOLDER; history lists the layers of an image that you built',
     words: (lab) => ['build', 'history', ...processes(lab)],
     run: docker,
   },
@@ -136,14 +136,14 @@ export const COMMANDS: readonly TerminalCommand[] = [
   {
     name: 'promtool',
     usage: 'promtool test rules FILE',
-    help: 'runs unit tests for alerting rules',
+    help: 'runs the unit tests in FILE, which test Prometheus alerting rules',
     words: (lab) => ['test', 'rules', ...Object.keys(lab.project()).filter((path) => /\.ya?ml$/.test(path))],
     run: promtool,
   },
   {
     name: 'up',
     usage: 'up',
-    help: 'runs the lab, from the start if it is running',
+    help: 'starts the lab, or restarts it from the beginning if it is running',
     words: noWords,
     run: (lab) => lab.start(),
   },
@@ -151,7 +151,7 @@ export const COMMANDS: readonly TerminalCommand[] = [
   {
     name: 'history',
     usage: 'history',
-    help: 'lists what you typed',
+    help: 'lists your earlier commands',
     words: noWords,
     run: (lab, _args, session) => history(lab, session),
   },
@@ -179,7 +179,7 @@ function help(lab: LabAccess, [name]: readonly string[]): void {
   // Two columns would usually be wider than the panel.
   lab.say('out', COMMANDS.map(({ usage, help: text }) => `${usage}\n    ${text}`).join('\n'))
   lab.say('note', 'Up and Down: history. Tab: completion. Ctrl+C: stop waiting.')
-  lab.say('note', `Pipes, variables and loops work as in bash, with ${FILTERS.join(', ')}.`)
+  lab.say('note', `Pipes, variables and loops work as in bash. Also available: ${FILTERS.join(', ')}.`)
 }
 
 function ps(lab: LabAccess): void {
@@ -243,7 +243,7 @@ async function logs(lab: LabAccess, args: readonly string[]): Promise<void> {
     if (text !== '') lab.say('out', text)
   }
   if (wanted().length === 0 && !has('f'))
-    lab.say('note', only === null ? 'Nothing was printed yet.' : `${only} has printed nothing yet.`)
+    lab.say('note', only === null ? 'Nothing has been printed yet.' : `${only} has printed nothing yet.`)
   show()
   if (has('f')) {
     await lab.wait(() => {
@@ -361,7 +361,7 @@ function processNamed(lab: LabAccess, name: string): string {
     lab.names().find((process) => process.replace(/-\d+$/, '') === name) ??
     lab.names().find((process) => lab.processes().get(process)?.service === name)
   if (found === undefined)
-    throw new Failure(`there is no process ${name}. There are: ${lab.names().join(', ') || 'none'}`)
+    throw new Failure(`there is no process ${name}. Processes: ${lab.names().join(', ') || 'none'}`)
   return found
 }
 

@@ -10,7 +10,8 @@ import type { LabAccess } from './lab-access.ts'
 export const CURL_USAGE = "curl [-i | -v] [-X METHOD] [-H 'Name: value'] [-d DATA | --json DATA] [-m SECONDS] URL"
 
 export const CURL_HELP = `-i shows the response headers, -v the request headers too. -o /dev/null leaves out the body. -w FORMAT writes
-%{http_code}, %{time_total}, %{size_download} and \\n. -L follows redirects, and -f fails on a status from 400.`
+%{http_code}, %{time_total}, %{size_download} and \\n. -L follows redirects, and -f fails on a status of 400 or above.
+-X sets the method, -H adds a header, -d and --json send a body, and -m sets a timeout.`
 
 /** The shell's curl. It sends from the host `client`, so that the panels show its requests and a replay repeats them. */
 export const curlInLab =
@@ -37,7 +38,7 @@ export function toLabRequest(request: Omit<HttpRequest, 'deadline'>, timeout = I
 
 function headerOf(text: string): [string, string] {
   const colon = text.indexOf(':')
-  if (colon < 1) throw new Failure(`a header is written 'Name: value': ${text}`, 2)
+  if (colon < 1) throw new Failure(`a header must have the form 'Name: value': ${text}`, 2)
   return [text.slice(0, colon).trim(), text.slice(colon + 1).trim()]
 }
 
@@ -54,7 +55,7 @@ async function send(lab: LabAccess, request: Omit<LabRequest, 'id'>): Promise<Ht
   const { status, headers, body } = exchange.response!
   const kept = new TextEncoder().encode(body.text)
   if (body.size > kept.length)
-    lab.say('note', `The response has ${bytesText(body.size)}. The log keeps only its first 16 KiB.`)
+    lab.say('note', `The response is ${bytesText(body.size)}. The log keeps only its first 16 KiB.`)
   return {
     head: { method, path, status, reason: statusText(status).replace(/^\d+ ?/, ''), headers },
     body: kept,

@@ -17,7 +17,7 @@ export interface PytestCall extends Pick<PytestRequest, 'args' | 'env'> {
   signal: AbortSignal
 }
 
-export const PYTEST_HELP = `    Tests can import the modules of the service in whose folder they lie.
+export const PYTEST_HELP = `    Tests can import the modules of the service whose folder they are in.
     A test that takes the fixture lab gets a fresh copy of all your services:
         def test_health(lab):
             assert lab.get("http://api:8000/health").status_code == 200

@@ -11,7 +11,7 @@ export async function evaluate(lab: LabAccess, process: string, code: string): P
       const event = lab.events()[i]!
       if (event.kind === 'eval' && event.id === id) return event
       if (event.kind === 'process.exit' && event.process === process)
-        return `${process} has ended (${event.detail || `code ${event.code}`}): its console is gone`
+        return `${process} has exited (${event.detail || `code ${event.code}`}): its console is closed`
     }
     return null
   })

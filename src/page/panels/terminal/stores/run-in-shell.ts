@@ -57,7 +57,7 @@ export async function runCommandLine(
 function checkSyntax(line: string): void {
   try {
     if (parseScript(line).body.some(({ background }) => background))
-      throw new Failure('this terminal runs nothing in the background. If & is part of a URL, put the URL in quotes')
+      throw new Failure('this terminal cannot run background jobs. If & is part of a URL, put the URL in quotes')
   } catch (error) {
     throw error instanceof ShellProblem ? new Failure(limitationText(error)) : error
   }

@@ -66,8 +66,8 @@ export function createTerminal(
       say(
         'note',
         lab.isLive()
-          ? `${process} has ended. You are back in the lab's shell.`
-          : 'The lab has ended. You are back in its shell.',
+          ? `${process} has exited. You are back in the lab's shell.`
+          : 'The lab has stopped. You are back in its shell.',
       )
     })
 

@@ -102,7 +102,7 @@ export function createBreaks(
       begin()
       try {
         await work(async (on, task, hear) => {
-          if (ports.runtime.swarm === undefined) throw new Error('This runtime cannot run a swarm.')
+          if (ports.runtime.swarm === undefined) throw new Error('The lab cannot search for failures on this page.')
           const world = await ports.loadWorld(project.lesson.id)
           const listener = { signal, news: (news: SwarmNews) => void (signal.aborted || hear(news)) }
           if (!signal.aborted) await ports.runtime.swarm({ run: on, task }, listener, world)

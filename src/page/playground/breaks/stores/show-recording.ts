@@ -1,6 +1,6 @@
 import type { Recording } from '../../../../contract/swarm.ts'
 import type { LabEvent, PanelId, RunRequest } from '../../../shared/stores/contract.ts'
-import type { RunState, RunStore } from '../../../lab/stores/run/state.ts'
+import { waitForRun } from '../../../lab/stores/run/wait-for-run.ts'
 import type { RunControl } from '../../../lab/stores/run/index.ts'
 import type { UiStore } from '../../../lab/stores/ui.ts'
 
@@ -11,11 +11,11 @@ export async function showRecording(
   { store, replay }: Pick<RunControl, 'store' | 'replay'>,
   ui: UiStore,
 ): Promise<LabEvent | undefined> {
-  await waitFor(store, ({ status }) => status !== 'starting')
+  await waitForRun(store, ({ status }) => status !== 'starting')
   const replaying = replay({ request: { ...request, seed, machinesDiffer }, commands, until, left: [] })
   const { runId } = store.getState()
   await replaying
-  await waitFor(store, (run) => run.runId !== runId || run.status !== 'running' || run.pace.mode !== 'until')
+  await waitForRun(store, (run) => run.runId !== runId || run.status !== 'running' || run.pace.mode !== 'until')
   const event = store.getState().events[moment.seq]
   if (store.getState().runId !== runId || event === undefined) return
   const panel = panelFor(event)
@@ -29,15 +29,4 @@ export async function showRecording(
 function panelFor({ kind }: LabEvent): PanelId {
   if (kind.startsWith('http.') || kind === 'client.failed') return 'requests'
   return kind.startsWith('process.') ? 'logs' : 'events'
-}
-
-function waitFor(run: RunStore, holds: (state: RunState) => boolean): Promise<void> {
-  return new Promise((resolve) => {
-    if (holds(run.getState())) return resolve()
-    const stop = run.subscribe((state) => {
-      if (!holds(state) && state.runId !== '') return
-      stop()
-      resolve()
-    })
-  })
 }

@@ -37,8 +37,8 @@ export function lessonOfLink({ project, moment }: RunLink, files: ProjectFiles, 
     part: { ...lesson.part, title: project === undefined ? 'Shared folder' : 'Shared project' },
     summary:
       moment === undefined
-        ? 'Send it requests, inject faults and read its code. To edit it, fork it.'
-        : 'A replay of what its sender did. Fork it to carry on from there, and to edit the code.',
+        ? 'Send requests to this project, inject faults and read its code. Fork it to edit the code.'
+        : 'A replay of what the person who shared this link did. Fork it to continue from there, and to edit the code.',
     ...(project !== undefined && moment !== undefined ? { layout: 'watch' } : {}),
     prose,
   })

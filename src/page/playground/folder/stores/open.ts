@@ -4,6 +4,7 @@ import { selectPytestFiles, selectServiceFiles, selectTextFiles, type Folder } f
 import { computeFileEdits } from '../../../shared/stores/files.ts'
 import type { FolderState } from '../../../lab/stores/lesson-stores.ts'
 import { openOwnRun } from '../../../lab/stores/own-run.ts'
+import { locateMistakes } from '../../../lesson/locator/stores/locate-mistakes.ts'
 import { openPackages, type PackageStores } from '../../packages/stores/packages.ts'
 import { contextFolder } from '../../../../lab/reload/affected-services.ts'
 import type { SettingsStore } from '../../../shared/stores/settings.ts'
@@ -39,12 +40,8 @@ export async function openFolder(
   const files = () => selectServiceFiles(all())
   const checks = () => selectPytestFiles(all())
   const setUp = setUpForChecks(ports)
-  const own = openOwnRun(
-    workspace,
-    { lesson, files, checks, setUp, onVerdict: () => {}, locatesIn: 'project' },
-    settings,
-    ports,
-  )
+  const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
+  locateMistakes(own, 'project')
   const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
 
   const dispose = (): void => {

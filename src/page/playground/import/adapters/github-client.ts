@@ -67,7 +67,7 @@ function rateLimitOf(headers: Headers, now: number): string {
   const reset = Number(headers.get('x-ratelimit-reset')) * 1000
   if (headers.get('x-ratelimit-remaining') === '0' && reset > 0) {
     const minute = new Date(Math.ceil(reset / 60_000) * 60_000).toLocaleTimeString('en-GB', { timeStyle: 'short' })
-    return `GitHub allows ${headers.get('x-ratelimit-limit') ?? 60} requests an hour from your network, and they are used up. The limit resets at ${minute}, ${inMinutes(reset - now)}. Try again then`
+    return `GitHub allows ${headers.get('x-ratelimit-limit') ?? 60} requests an hour from your network, and that limit has been reached. It resets at ${minute}, ${inMinutes(reset - now)}. Try again then`
   }
   const wait = Number(headers.get('retry-after')) * 1000
   return `GitHub is limiting requests from your network. Try again ${wait > 0 ? inMinutes(wait) : 'in a few minutes'}`

@@ -31,7 +31,7 @@ interface Repository {
   signal: AbortSignal
 }
 
-const unexpected = (): Error => new Error(`GitHub’s response was not as expected. Try again later, or ${ZIP_INSTEAD}.`)
+const unexpected = (): Error => new Error(`GitHub sent an unexpected response. Try again later, or ${ZIP_INSTEAD}.`)
 
 /** [PG12] Lists the files of one commit. This usually takes two requests to the API. */
 export async function listGitHub(address: GitHubAddress, network: Network, signal: AbortSignal): Promise<Listing> {
@@ -101,7 +101,7 @@ async function listCommit(repository: Repository, commit: string, path: string):
   const found = whole.truncated && path !== '' ? await subtreeOf(repository, commit, path) : whole
   if (found === null) return null
   if (found.truncated)
-    throw new Error(`${repository.name} has more files than GitHub lists at once. ${GITHUB_LIMITS.advice}`)
+    throw new Error(`${repository.name} has too many files for GitHub to list. ${GITHUB_LIMITS.advice}`)
   const items = found.tree.filter(({ type }) => type !== 'tree')
   const isFile = items.some((item) => item.path === path)
   if (path !== '' && !isFile && !items.some((item) => item.path.startsWith(`${path}/`))) return null
@@ -135,7 +135,7 @@ const entryOf = (network: Network, base: string, path: string, size: number): En
     const { body } = await fetchFromGitHub(network, `${base}/${path.split('/').map(encodeURIComponent).join('/')}`, {
       signal,
     })
-    if (body.length !== size) throw new Error(`${path} arrived incomplete. Try again, or ${ZIP_INSTEAD}.`)
+    if (body.length !== size) throw new Error(`${path} was only partly downloaded. Try again, or ${ZIP_INSTEAD}.`)
     return body
   },
 })

@@ -56,7 +56,10 @@ export async function importProject(
     skipped: [
       ...beside,
       ...inside(skipped),
-      ...own.removed.map((path) => ({ path, why: 'added for Docker; Download creates it again' })),
+      ...own.removed.map((path) => ({
+        path,
+        why: 'generated for Docker by an earlier download; the next download generates it again',
+      })),
     ].sort(byPath),
     left: [...missing, ...submodulesOf(files, missing), ...outside([...entries, ...left], root)].sort(byPath),
     notes: [...listing.notes, ...own.notes, ...notes, ...labNotes(files)],

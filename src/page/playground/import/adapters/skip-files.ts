@@ -48,7 +48,7 @@ export function filterProjectFiles(listing: Pick<Listing, 'entries' | 'left'>): 
   const entries = new Map<string, Entry>()
   for (const entry of listing.entries.filter(isWanted)) {
     const { path } = entry
-    if (entries.has(path)) left.push({ path, why: 'an earlier file of the same name; the last one was imported' })
+    if (entries.has(path)) left.push({ path, why: 'a duplicate; the last file with this name was imported' })
     if (isFolderPath(getBaseName(path) === PACKAGE_LOCK ? getParentFolder(path) || path : path))
       entries.set(path, entry)
     else left.push({ path, why: 'its name is not valid on every system' })

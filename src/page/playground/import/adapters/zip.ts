@@ -14,7 +14,7 @@ export const LOCAL_LIMITS: Listing['limits'] = {
 /** Bytes of a zip's list of files: several hundred thousand entries. */
 const MAX_DIRECTORY_BYTES = 64 * 1024 * 1024
 const INSTEAD = 'Unpack it on your computer, and import the folder.'
-const AGAIN = 'Download it or create it again.'
+const AGAIN = 'Download or create the zip again.'
 
 /** Other archives, by their first bytes. */
 const ARCHIVES = { '1f8b': 'gzip', '377abcaf': '7z', '52617221': 'RAR', fd377a58: 'xz', '425a68': 'bzip2' }

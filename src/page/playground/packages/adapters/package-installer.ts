@@ -9,7 +9,7 @@ import { isRecord } from '../../../../lib/is-record.ts'
 import { keepDownloaded } from './downloaded-packages.ts'
 import { loadSitePackages } from './packages.ts'
 
-const NO_LAB = 'Correct the problems in the Compose file first.'
+const NO_LAB = 'Fix the problems in the Compose file first.'
 /** How long (ms) one request may take, including its body. */
 const TIMEOUT_MS = 180_000
 

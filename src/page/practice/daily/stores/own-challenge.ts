@@ -1,7 +1,7 @@
 import { crc32 } from '../../../../lib/crc32.ts'
-import { hasOwnPython } from '../../../course/stores/own-code.ts'
+import { hasOwnPython } from '../../defence/stores/invitation.ts'
 import type { LessonProgress } from '../../../shared/stores/ports.ts'
-import { groupReviewAttempts } from '../../../course/stores/history.ts'
+import { groupReviewAttempts } from '../../review/stores/history.ts'
 import type { Scheduled } from './schedule.ts'
 
 /** [DF17] One item for each lesson whose passing code is the learner's own, unless that has proved too short. */

@@ -3,7 +3,7 @@ import type { CourseReviews } from '../../../../contract/review.ts'
 import { crc32 } from '../../../../lib/crc32.ts'
 import type { LessonProgress } from '../../../shared/stores/ports.ts'
 import { isComplete } from '../../../shared/stores/progress/progress.ts'
-import { groupReviewAttempts, type Attempt, type Item, type Plan } from '../../../course/stores/history.ts'
+import { groupReviewAttempts, type Attempt, type Item, type Plan } from '../../review/stores/history.ts'
 
 export const DAILY_MINUTES = 10
 /** Estimates. */
@@ -98,4 +98,4 @@ export const formatDay = (day: number): string =>
 
 /** [RV14] Names the items that are due, but did not fit into today. */
 export const postponedText = (count: number): string =>
-  `${count === 1 ? '1 more item is due, and comes' : `${count} more items are due, and come`} first tomorrow.`
+  `${count === 1 ? '1 more item is' : `${count} more items are`} due, and will be shown first tomorrow.`

@@ -1,5 +1,5 @@
 import type { CourseReviews } from '../../../../contract/review.ts'
-import type { Item } from '../../../course/stores/history.ts'
+import type { Item } from '../../review/stores/history.ts'
 import { dayOf, dueOf, isOwn, type Scheduled } from './schedule.ts'
 
 /** How many days with items the look ahead names. */

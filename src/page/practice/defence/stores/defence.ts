@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { scoreOf, type Answer } from '../../../../contract/defence.ts'
+import { scoreOf, type Answer, type Challenge } from '../../../../contract/defence.ts'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { Ownership } from '../../../shared/stores/storage/ownership.ts'
 import type { DefenceResult } from '../../../shared/stores/ports.ts'
@@ -118,12 +118,16 @@ export function createDefence(inputs: Inputs): DefenceStore {
     store.getState().pause()
   }
 
+  const isNew = ({ id }: Challenge): boolean => !saved.challenges.some((one) => one.id === id)
+
   async function draw(signal: AbortSignal): Promise<void> {
-    let drawn = 0
+    const drawn: Challenge[] = []
     for await (const challenge of lab.draw({ seed: saved.seed, practised: saved.practised, count }, signal)) {
       if (signal.aborted) return
-      if (++drawn > saved.challenges.length) save({ challenges: [...saved.challenges, challenge] })
-      if (drawn === count) break
+      // An earlier release may have drawn the stored challenges in another order.
+      const next = drawn.push(challenge) > saved.challenges.length && drawn.findLast(isNew)
+      if (next) save({ challenges: [...saved.challenges, next] })
+      if (drawn.length === count) break
     }
     if (!signal.aborted) save({ isDrawn: true })
   }

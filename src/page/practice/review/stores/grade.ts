@@ -1,4 +1,4 @@
-import type { Grade, Item } from '../../../course/stores/history.ts'
+import type { Grade, Item } from './history.ts'
 import type { Review } from '../../../../contract/review.ts'
 import type { Files } from '../../../shared/stores/contract.ts'
 import type { Bench } from '../../trial/stores/bench.ts'

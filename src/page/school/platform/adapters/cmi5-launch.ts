@@ -36,11 +36,10 @@ export function readLaunch(search: string): Launch {
   for (const address of [launch.endpoint, launch.fetch]) {
     if (!isSecureAddress(address))
       throw new PlatformError(
-        `It wants your results sent to ${address}, without encryption. Tell its administrator that it needs an https address.`,
+        `The platform asks for your results to be sent to ${address}, without encryption. Tell its administrator that it needs an https address.`,
       )
   }
-  if (!isAgent(launch.actor))
-    throw new PlatformError(`The address of this page does not say who you are. ${OPEN_AGAIN}`)
+  if (!isAgent(launch.actor)) throw new PlatformError(`This page’s address does not identify you. ${OPEN_AGAIN}`)
   return launch
 }
 

@@ -111,7 +111,7 @@ export class Cmi5Session implements Session {
 
   async #introduce(): Promise<Opened> {
     if (this.#visit.said.includes('terminated'))
-      throw new PlatformError(`Your session there ended when this page was closed or reloaded. ${OPEN_AGAIN}`)
+      throw new PlatformError(`Your platform session ended when this page was closed or reloaded. ${OPEN_AGAIN}`)
     if (this.#visit.token === '') {
       this.#visit.token = await fetchToken(this.#launch, this.#ports.fetch)
       this.#remember()

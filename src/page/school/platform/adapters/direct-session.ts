@@ -11,7 +11,7 @@ export const startDirectSession = (kind: string): Session => (kind === 'cmi5' ? 
 
 function ofScorm(): Session {
   const api = findApi(window)
-  if (api === null) throw new PlatformError(`This page was opened outside it. ${OPEN_AGAIN}`)
+  if (api === null) throw new PlatformError(`This page was opened outside the platform. ${OPEN_AGAIN}`)
   return scormSession(api, { now: () => performance.now(), isOpen: () => findApi(window) !== null, isReachable })
 }
 

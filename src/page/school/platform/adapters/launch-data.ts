@@ -22,7 +22,7 @@ export async function readLaunchData(
   const data = schema.safeParse(
     await ask('activities/state', { query: { activityId, agent, registration, stateId: 'LMS.LaunchData' } }),
   )
-  if (!data.success) throw new PlatformError(`Its data about this visit cannot be read. ${OPEN_AGAIN}`)
+  if (!data.success) throw new PlatformError(`The platform’s launch data cannot be read. ${OPEN_AGAIN}`)
   // cmi5 requires every lesson to read the learner's preferences. They are not used: they are about language and sound,
   // and this page has one language and no sound.
   await ask('agents/profile', { query: { agent, profileId: 'cmi5LearnerPreferences' } }).catch(() => {})

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import type { LessonCard } from '../../../../contract/lesson.ts'
 import { openDatabase, type Database } from '../../../shared/stores/storage/database.ts'
 import { tryWebStorage, readJson } from '../../../shared/stores/storage/storage.ts'
-import { initialPlatformState, type PlatformStore } from '../../../shared/stores/learning-platform.ts'
+import { initialPlatformState, type PlatformStore } from '../stores/state.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { syncProgressToPlatform, toPlatformProblem, type Follower, type FollowPorts } from './report-progress.ts'
 import { memoryDatabase } from './hosted/memory-database.ts'
@@ -89,7 +89,7 @@ export function openPlatform(open: () => Session, course: string, { hasStorage =
     follow(cards, progress, ports) {
       const reported = cards.filter(({ id }) => lesson === null || id === lesson)
       if (reported.length === 0) {
-        const reason = `It has opened the lesson ${lesson}, which this site no longer has. Please tell your instructor.`
+        const reason = `The platform opened the lesson ${lesson}, which this site no longer has. Tell your instructor.`
         store.setState({ problem: { missing: 'connection', reason, retry: null } })
         // Some platforms mark a visit that ends without a status as completed.
         return session.begin().then(

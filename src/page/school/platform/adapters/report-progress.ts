@@ -1,7 +1,7 @@
 import type { LessonCard } from '../../../../contract/lesson.ts'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { rescoreProgress } from '../../../shared/stores/progress/earlier-scores.ts'
-import type { PlatformProblem } from '../../../shared/stores/learning-platform.ts'
+import type { PlatformProblem } from '../stores/state.ts'
 import type { LessonProgress, BasePorts } from '../../../shared/stores/ports.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { isBetter, computePlatformStanding } from './results.ts'

@@ -1,5 +1,5 @@
 import type { LessonCard } from '../../../../contract/lesson.ts'
-import type { PlatformStore } from '../../../shared/stores/learning-platform.ts'
+import type { PlatformStore } from '../stores/state.ts'
 import type { ProgressStore } from '../../../shared/stores/progress/progress.ts'
 import { isBetter, readStoredResults, resultsToStore } from './results.ts'
 import { hashLessonId, readResumeData, writeResumeData, type ResumeData } from './resume-data.ts'

@@ -39,7 +39,7 @@ export function scormSession(api: ScormApi, ports: ScormPorts): Session {
   const trySet = (name: string, value: string): boolean => String(api.LMSSetValue(name, value)) === 'true'
 
   if (String(api.LMSInitialize('')) !== 'true')
-    throw new PlatformError(`It did not start a session for this page. ${OPEN_AGAIN}`)
+    throw new PlatformError(`The platform did not start a session for this page. ${OPEN_AGAIN}`)
   const began = ports.now()
   const write = writerOf(api, ports)
   const isRecorded = !['browse', 'review'].includes(get('cmi.core.lesson_mode'))
@@ -101,7 +101,7 @@ function writerOf(api: ScormApi, { isOpen, isReachable }: ScormPorts): (values: 
     if (String(api.LMSCommit('')) !== 'true' || Number(api.LMSGetLastError()) > 0) throw refusalOf(api)
   }
   return async (values) => {
-    if (!isOpen()) throw new PlatformError(`Its window has been closed. ${OPEN_AGAIN}`)
+    if (!isOpen()) throw new PlatformError(`The platform’s window has been closed. ${OPEN_AGAIN}`)
     const entries = Object.entries(values)
     const retried = entries.filter(([name]) => unconfirmed.has(name))
     try {
@@ -122,9 +122,12 @@ function writerOf(api: ScormApi, { isOpen, isReachable }: ScormPorts): (values: 
 
 function refusalOf(api: ScormApi): PlatformError {
   const code = String(api.LMSGetLastError())
-  if (code === NOT_INITIALISED) return new PlatformError(`Your session there has ended. ${OPEN_AGAIN}`)
-  const words = Number(code) > 0 ? `It reported “${String(api.LMSGetErrorString(code))}”.` : 'It refused the data.'
-  return new PlatformError(`${words} If this continues, open this page again from your course there.`, {
+  if (code === NOT_INITIALISED) return new PlatformError(`Your platform session has ended. ${OPEN_AGAIN}`)
+  const words =
+    Number(code) > 0
+      ? `The platform reported “${String(api.LMSGetErrorString(code))}”.`
+      : 'The platform rejected the data.'
+  return new PlatformError(`${words} If this continues, reopen this page from your course on the platform.`, {
     canRetry: true,
   })
 }

@@ -51,6 +51,6 @@ export class PlatformError extends Error {
   }
 }
 
-export const OPEN_AGAIN = 'Open this page again from your course there.'
+export const OPEN_AGAIN = 'Reopen this page from your course on the platform.'
 export const platformUnreachableError = (): PlatformError =>
-  new PlatformError('It cannot be reached. Check your connection.', { canRetry: true })
+  new PlatformError('The platform cannot be reached. Check your connection.', { canRetry: true })

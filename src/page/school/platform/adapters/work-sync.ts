@@ -2,8 +2,8 @@ import * as z from 'zod/mini'
 import { applyEdits, computeFileEdits, type FileEdits, type Files } from '../../../../contract/files.ts'
 import type { Lesson } from '../../../../contract/lesson.ts'
 import { detectVariant } from '../../../../contract/lesson-variants.ts'
+import { keepDesign } from '../../../../contract/milestones.ts'
 import { loadDraft } from '../../../lab/stores/saving/autosave.ts'
-import { keepDesign } from '../../../lab/stores/saving/keep-design.ts'
 import { replaceDraft } from '../../../lab/stores/saving/replace-draft.ts'
 import type { Draft } from '../../../shared/stores/storage/types.ts'
 import type { SettingsStorage, BasePorts } from '../../../shared/stores/ports.ts'
@@ -132,7 +132,7 @@ export class WorkSync {
   async #local(lessonId: string): Promise<LocalWork> {
     const { draft, problem } = await loadDraft(lessonId, this.#ports)
     if (problem !== '')
-      throw new PlatformError(`${problem} Your files reach the ${this.#keeper} only through that storage.`, {
+      throw new PlatformError(`${problem} Without that storage, your files cannot be sent to the ${this.#keeper}.`, {
         canRetry: true,
       })
     const known = this.#read().lessons[lessonId]

@@ -26,7 +26,7 @@ export async function fetchToken({ fetch: address }: Launch, fetch: typeof globa
   const token = answer?.['auth-token']
   if (typeof token === 'string' && token !== '') return token
   const reason = answer?.['error-text'] == null ? '' : `: “${String(answer['error-text'])}”`
-  throw new PlatformError(`It denied this page access${reason}. ${OPEN_AGAIN}`)
+  throw new PlatformError(`The platform denied this page access${reason}. ${OPEN_AGAIN}`)
 }
 
 export const createXapiClient =
@@ -58,10 +58,10 @@ async function bodyOf(pending: Promise<Response>, mayBeMissing = false): Promise
     throw platformUnreachableError()
   })
   if (response.status === 404 && mayBeMissing) return null
-  if (response.status === 401) throw new PlatformError(`Your session there has ended. ${OPEN_AGAIN}`)
+  if (response.status === 401) throw new PlatformError(`Your platform session has ended. ${OPEN_AGAIN}`)
   if (!response.ok) {
-    const advice = 'If this continues, open this page again from your course there.'
-    throw new PlatformError(`It responded with status ${response.status}. ${advice}`, { canRetry: true })
+    const advice = 'If this continues, reopen this page from your course on the platform.'
+    throw new PlatformError(`The platform responded with status ${response.status}. ${advice}`, { canRetry: true })
   }
   const text = await response.text().catch(() => {
     throw platformUnreachableError()

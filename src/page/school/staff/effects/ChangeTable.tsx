@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { ColumnHeads } from '../../../design/ColumnHeads.tsx'
 import { classes } from '../../../design/index.ts'
 import common from '../teach.module.css'
 import styles from './effects.module.css'
@@ -22,15 +23,7 @@ interface Props {
 export const ChangeTable = ({ label, headings, rows }: Props) => (
   <div className={common.scrolls} role="group" aria-label={label} tabIndex={0}>
     <table className={styles.changes}>
-      <thead>
-        <tr>
-          {headings.map((heading) => (
-            <th key={heading} scope="col">
-              {heading}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <ColumnHeads titles={headings} />
       <tbody>
         {rows.map(({ key, name, before, after, gain }) => (
           <tr key={key}>

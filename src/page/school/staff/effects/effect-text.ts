@@ -95,9 +95,9 @@ export function listWarnings(learners: readonly LearnerEffect[]): string[] {
   const count = (test: (one: LessonEffect) => boolean | undefined) =>
     learners.filter(({ lessons }) => lessons.some(test)).length
   const counts = {
-    'will see a result that is held back now': count(({ before, after }) => before?.isHeld && after?.isHeld === false),
+    'will now see a held-back result': count(({ before, after }) => before?.isHeld && after?.isHeld === false),
     'will no longer see a result': count(({ before, after }) => before?.isHeld === false && after?.isHeld),
-    'will lose a pass': count(({ before, after }) => before?.isPassed && !after?.isPassed),
+    'will no longer pass a lesson': count(({ before, after }) => before?.isPassed && !after?.isPassed),
   }
   return Object.entries(counts).flatMap(([text, many]) => (many === 0 ? [] : `${plural(many, 'learner')} ${text}.`))
 }

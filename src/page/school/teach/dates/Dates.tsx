@@ -53,8 +53,8 @@ export function Dates() {
     <>
       <div className={styles.tools}>
         <p className={common.soft}>
-          Times are in {TIME_ZONE}. Late work keeps the given share of its points. With a daily penalty, it falls to
-          that share day by day.
+          Times are in {TIME_ZONE}. Late work keeps the given percentage of its points. With a daily penalty, that
+          percentage is the minimum.
         </p>
         {canEdit && (
           <div className={common.end}>

@@ -52,7 +52,7 @@ export function SaveDialog({ policies, onConflict, onSaved, onClose }: SaveDialo
               .map(({ lesson, title, before, policy, isOvertaken }) => (
                 <li key={lesson}>
                   <div>
-                    <b>{title}</b> {isOvertaken && <Badge meaning="degraded">Somebody else has changed it too</Badge>}
+                    <b>{title}</b> {isOvertaken && <Badge meaning="degraded">Also changed by somebody else</Badge>}
                     <p>{policy ? policyText(policy) : 'The course’s rules'}</p>
                     <p className={styles.soft}>Until now: {policyText(before)}</p>
                   </div>

@@ -3,7 +3,7 @@ import type { ClassPolicies } from '../../../../contract/school-teach.ts'
 import { Field } from '../../parts.tsx'
 import { useAccount, useSchool } from '../../use-school.ts'
 import { Confirm } from '../../staff/Confirm.tsx'
-import { Select } from '../../staff/controls.tsx'
+import { Options, Select } from '../../staff/controls.tsx'
 import styles from '../../staff/teach.module.css'
 import { useClass } from '../../staff/use-class.ts'
 import type { Part } from '../use-parts.ts'
@@ -25,11 +25,7 @@ const lessonsIn = (parts: readonly Part[], part = ''): string[] =>
 const PartField = ({ parts }: Pick<ToolProps, 'parts'>) => (
   <Select label="Lessons" name="part">
     <option value="">The whole course</option>
-    {parts.map(({ id, title }) => (
-      <option key={id} value={id}>
-        {title}
-      </option>
-    ))}
+    <Options of={parts.map(({ id, title }) => [id, title])} />
   </Select>
 )
 
@@ -49,13 +45,9 @@ export function FillColumn({ parts, onType }: ToolProps) {
     <div className={styles.fields}>
       <PartField parts={parts} />
       <Select label="Column" value={key} onChange={({ target }) => setKey(target.value)}>
-        {COLUMNS.map((column) => (
-          <option key={column.key} value={column.key}>
-            {column.title}
-          </option>
-        ))}
+        <Options of={COLUMNS.map((column) => [column.key, column.title])} />
       </Select>
-      <Field key={key} label={isDate ? 'First date, or none to clear them' : 'Value'} name="value" {...input} />
+      <Field key={key} label={isDate ? 'First date (empty clears the dates)' : 'Value'} name="value" {...input} />
       {isDate && <Field label="Days from one date to the next" {...DAYS} min={0} defaultValue={7} />}
       {isDate && (
         <Select label="A new date for" name="step">
@@ -86,7 +78,7 @@ export function MoveDates({ parts, rowAt, onType }: ToolProps) {
   const fields = (
     <div className={styles.fields}>
       <PartField parts={parts} />
-      <Field label="Days later, or earlier with a minus sign" {...DAYS} defaultValue={7} />
+      <Field label="Days to shift by (negative for earlier)" {...DAYS} defaultValue={7} />
     </div>
   )
   return (
@@ -109,13 +101,9 @@ export function TakeRules({ parts, onType }: ToolProps) {
   const fields = (
     <div className={styles.fields}>
       <Select label="Class" name="from">
-        {others.map(({ id, name }) => (
-          <option key={id} value={id}>
-            {name}
-          </option>
-        ))}
+        <Options of={others.map(({ id, name }) => [id, name])} />
       </Select>
-      <Field label="Days by which its dates move" {...DAYS} defaultValue={0} />
+      <Field label="Days to shift the dates by" {...DAYS} defaultValue={0} />
     </div>
   )
   return (
@@ -126,7 +114,7 @@ export function TakeRules({ parts, onType }: ToolProps) {
       fields={fields}
       onConfirm={take}
     >
-      Its dates, penalties and attempts replace all that is in the table. Nothing is saved yet.
+      That class’s dates, penalties and attempts replace everything in the table. Nothing is saved yet.
     </Confirm>
   )
 }

@@ -21,7 +21,7 @@ interface DecisionFormProps {
 type Texts = Record<Exclude<keyof Decision, 'extraMinutes'>, string>
 
 const CONFLICT =
-  'Somebody else has just changed this, so nothing was saved. The form now has their decision, apart from what you typed. Compare it with the history, and save again.'
+  'Somebody else has just changed this decision, so nothing was saved. The form now shows their version with your edits. Compare it with the history, and save again.'
 
 const textsOf = ({ extension, points, late, excused, comment, extraAttempts, bonus }: Decision): Texts => ({
   extension: toField(extension),
@@ -88,7 +88,7 @@ export function DecisionForm({
     <Form button="Save" isPrimary onSubmit={save}>
       <div className={styles.fields}>
         <Field
-          label={`Points by hand, out of ${roundToHundredths(standing.pointsMax)}`}
+          label={`Grade override, out of ${roundToHundredths(standing.pointsMax)}`}
           type="number"
           min={0}
           max={standing.pointsMax}
@@ -122,13 +122,13 @@ export function DecisionForm({
       </div>
       {extension !== null && standing.due !== null && extension < standing.due && typed.extension !== undefined && (
         <p role="status">
-          This is earlier than the learner’s present deadline, {timeText(standing.due)}. Is the date right?
+          This is earlier than the learner’s current deadline, {timeText(standing.due)}. Is the date right?
         </p>
       )}
       {hasSurplus && isInstructor && (
         <Tick
-          label="Count work that was handed in beyond the limit"
-          hint="Otherwise, an extra attempt is for new work."
+          label="Count work that was handed in beyond the limit on attempts"
+          hint="Otherwise, extra attempts apply only to new work."
           checked={countsEarlierWork}
           onChange={({ target }) => setCountsEarlierWork(target.checked)}
         />

@@ -141,7 +141,7 @@ function CellText({ cell, place, hasDeadline }: CellProps) {
     )
   const notes = [
     `of ${roundToHundredths(pointsMax)}`,
-    isOverridden ? 'by hand' : isLate && 'late',
+    isOverridden ? 'override' : isLate && 'late',
     waiting > 0 && 'more waiting',
     isUnmarked && place !== 'pending' && PLACES.pending,
     place && PLACES[place],

@@ -4,7 +4,7 @@ import { GRADES_PAGE_SIZE, type GradePage, type Person } from '../../../../contr
 import { Button } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { useResource } from '../../use-resource.ts'
-import { Loading, Pager, Select, Stale } from '../../staff/controls.tsx'
+import { Loading, Options, Pager, Select, Stale } from '../../staff/controls.tsx'
 import { LessonDialog } from '../lesson/LessonDialog.tsx'
 import common from '../../staff/teach.module.css'
 import { REFRESH_MS, useClass, useLessonTitle } from '../../staff/use-class.ts'
@@ -17,7 +17,7 @@ import { LearnerDialog } from './LearnerDialog.tsx'
 
 const ALL = '/all'
 const TOTALS =
-  'A lesson is in the total from its deadline or, if it has none, as soon as it opens. Learners see the same total.'
+  'A lesson counts in the total once it is due or, without a deadline, once it opens. Learners see the same total.'
 
 /** [SC23] The gradebook, a page at a time. */
 export function Grades() {
@@ -53,13 +53,9 @@ export function Grades() {
             value={view.columns}
             onChange={({ target }) => setView({ ...view, columns: target.value })}
           >
-            <option value="">Those under way</option>
+            <option value="">Current lessons</option>
             <option value={ALL}>All</option>
-            {parts.map((part) => (
-              <option key={part.id} value={part.id}>
-                {part.title}
-              </option>
-            ))}
+            <Options of={parts.map((part) => [part.id, part.title])} />
           </Select>
         ) : (
           <Button icon={<X aria-hidden="true" />} onPress={() => setView({ ...view, passedOnly: '', from: 0 })}>
@@ -69,7 +65,7 @@ export function Grades() {
         <Downloads />
       </div>
       {passedOnly !== '' && (
-        <p>Only those who pass the checks of “{titleOf(passedOnly)}”, and have not handed it in.</p>
+        <p>Showing learners who passed the checks of “{titleOf(passedOnly)}”, and have not handed it in.</p>
       )}
       {page === undefined ? (
         <Loading what="the grades" problem={problem} />

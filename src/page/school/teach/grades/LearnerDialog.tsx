@@ -111,7 +111,7 @@ function Grade({ standing, written }: LearnerInLesson) {
       {inFile !== '' && (
         <p>
           <code>grading.yaml</code> says: {inFile}{' '}
-          <span className={common.soft}>This applies wherever the decision below says nothing.</span>
+          <span className={common.soft}>This applies unless the decision below overrides it.</span>
         </p>
       )}
     </div>

@@ -57,8 +57,8 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
           </div>
         ) : isRetired ? (
           <p>
-            This lesson has left the course, or was withdrawn. Its grades stay, but its work can no longer be regraded
-            or compared.
+            This lesson was removed or withdrawn. Its grades are kept, but its work can no longer be regraded or
+            compared.
           </p>
         ) : (
           <Regrading classId={classId} canEdit={canEdit} summary={summary} onChange={onChange} />

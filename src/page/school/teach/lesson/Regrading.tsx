@@ -70,8 +70,8 @@ export function Regrading({ classId, canEdit, summary, onChange }: RegradingProp
       )}
       {regrade && !isRunning && regrade.kept > 0 && (
         <Warning>
-          {plural(regrade.kept, 'submission')} could not be graded again, and will keep the present result. The first
-          says: {regrade.problem}
+          {plural(regrade.kept, 'submission')} could not be graded again, and will keep the current result. First error:{' '}
+          {regrade.problem}
         </Warning>
       )}
       {canEdit && (
@@ -98,11 +98,11 @@ const isUnfinished = (regrade: Regrade | null | undefined): boolean => regrade !
 
 const introduction = ({ outdated }: RegradingProps['summary']): string =>
   `${outdated > 0 ? `The checks have changed since ${plural(outdated, 'grade')} ${outdated === 1 ? 'was' : 'were'} given. ` : ''}` +
-  'A regrade runs today’s checks on every submission. Times and attempts stay, and no grade changes until the result is applied.'
+  'A regrade runs the current checks on every submission. Times and attempts are kept, and no grade changes until the result is applied.'
 
 function stateOf({ done, total }: Regrade): string {
   if (total === 0) return 'There is no graded submission to regrade.'
-  if (done < total) return `Regrading ${plural(total, 'submission')}. It continues if you close this.`
+  if (done < total) return `Regrading ${plural(total, 'submission')}. You can close this dialog.`
   return `${plural(total, 'submission')} regraded. No grade changes until an instructor applies the result.`
 }
 
@@ -119,7 +119,7 @@ function Application({ path, id, onApply }: { path: string; id: string; onApply(
       <ShownEffect {...(removesPointsOf.length > 0 ? withRemovals : plain)} />
       {overtaken.length > 0 && (
         <fieldset className={common.fieldset}>
-          <legend>Remove the points by hand that the new result exceeds</legend>
+          <legend>Remove overrides that are lower than the new result</legend>
           {overtaken.map(({ learner, byHand, earned }) => (
             <Tick
               key={learner.id}

@@ -1,4 +1,5 @@
 import type { StepTime } from '../../../../contract/school-teach.ts'
+import { ColumnHeads } from '../../../design/ColumnHeads.tsx'
 import { Problem } from '../../parts.tsx'
 import { useResource } from '../../use-resource.ts'
 import { Topic } from '../../staff/controls.tsx'
@@ -27,14 +28,7 @@ export function StepTimes({ lesson, minutes }: { lesson: string; minutes: number
       )}
       {isMeasured && (
         <table className={styles.changes}>
-          <thead>
-            <tr>
-              <th scope="col">Step</th>
-              <th scope="col">Done</th>
-              <th scope="col">Time</th>
-              <th scope="col">Stopped here</th>
-            </tr>
-          </thead>
+          <ColumnHeads titles={['Step', 'Done', 'Time', 'Stopped here']} />
           <tbody>
             {steps!.map(({ id, title, done, seconds, stopped }) => (
               <tr key={id}>

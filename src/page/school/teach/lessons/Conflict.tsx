@@ -25,7 +25,7 @@ export function Conflict({ classId, current: { id, title, edition, changed }, is
       <Warning>
         {isNew
           ? `The class already has a lesson in the folder ${id}: “${title}”. To have both, rename your lesson’s folder.`
-          : `“${title}” has changed since you began with it, and your draft lacks that change.`}{' '}
+          : `“${title}” has changed since you started editing, and your draft lacks that change.`}{' '}
         {last}
       </Warning>
       <div className={common.row}>
@@ -34,7 +34,7 @@ export function Conflict({ classId, current: { id, title, edition, changed }, is
         </Button>
         <Form button="Replace it with mine" onSubmit={() => onReplace(edition)} />
       </div>
-      <p className={common.soft}>Your draft stays either way, and a replaced edition can be brought back.</p>
+      <p className={common.soft}>Your draft is kept either way, and a replaced edition can be restored.</p>
     </>
   )
 }

@@ -67,7 +67,7 @@ export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
         ) : (
           <ol className={`${common.list} ${common.inset} ${common.scrolls}`} aria-label="Editions" tabIndex={0}>
             {editions.map(({ edition, by, at, note }) => row(edition, joinWithDots(by ?? false, timeText(at)), note))}
-            {!lesson.isAdded && row(0, 'As the school’s other classes have it')}
+            {!lesson.isAdded && row(0, 'The default for the school’s classes')}
           </ol>
         )}
         {chosen !== undefined && (

@@ -63,8 +63,8 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
               fields={<PlaceField list={list} moved={lesson} />}
               {...sending((values) => ['PUT', `${path}/place`, { ...parsePlaceField(values) }])}
             >
-              {isAdded ? 'It can go into any part.' : 'A lesson of the course stays in its part.'} Its dates do not
-              change.
+              {isAdded ? 'This lesson can move to any part.' : 'A built-in lesson can move only within its part.'} Its
+              dates do not change.
             </Confirm>
             {/* One button in both states, so that it keeps the focus. */}
             <Confirm
@@ -76,8 +76,8 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
               {...sending((values) => [isWithdrawn ? 'DELETE' : 'PUT', `${path}/withdrawal`, values])}
             >
               {isWithdrawn
-                ? 'Learners get it back, with their work and their grades. After its deadline, missing work counts as 0.'
-                : 'Learners can no longer open it or hand it in. Their grades and their work stay, and you can restore it.'}
+                ? 'Learners get the lesson back, with their work and their grades. After its deadline, missing work counts as 0.'
+                : 'Learners can no longer open or hand in this lesson. Their grades and work are kept, and you can restore it.'}
               {!isWithdrawn && !isAdded && ' Badges and certificates that require this lesson will still require it.'}
             </Confirm>
           </>

@@ -51,7 +51,7 @@ export function Lessons() {
           <Button variant="primary" icon={<PenLine aria-hidden="true" />} onPress={() => goTo('/write')}>
             Write a lesson
           </Button>
-          <p className={common.aside}>What you change here is for this class alone, and reaches it at once.</p>
+          <p className={common.aside}>Changes here apply only to this class, and take effect immediately.</p>
         </div>
       )}
       {list.uploads.length > 0 && (

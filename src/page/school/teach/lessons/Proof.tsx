@@ -4,10 +4,10 @@ import common from '../../staff/teach.module.css'
 import styles from './lessons.module.css'
 
 const STATES: Record<Upload['state'], string> = {
-  waiting: 'Waiting for a grader. It continues if you close this.',
-  proving: 'The school is proving the lesson. It continues if you close this.',
-  failed: 'The school could not prove the lesson, so it cannot be published. Correct it, and try again.',
-  proved: 'The school has proved the lesson.',
+  waiting: 'The lesson is queued for the school’s tests. You can close this dialog.',
+  proving: 'The school is testing the lesson. You can close this dialog.',
+  failed: 'The lesson failed the school’s tests, so it cannot be published. Fix it, and try again.',
+  proved: 'The lesson passed the school’s tests.',
 }
 
 /** [SC101] The table of `faultline check`, with its failures first. */

@@ -114,7 +114,7 @@ function Confirmation(props: { classId: string; upload: Upload; onPublished(publ
     <>
       <ChangePreview {...change} />
       {current === undefined && (
-        <p>Unless you give it a date here, it opens at once. It has no deadline until you set one under Dates.</p>
+        <p>The lesson opens at once unless you set a date here. It has no deadline until you set one under Dates.</p>
       )}
       <Form button="Publish to the class" isPrimary onSubmit={publish}>
         {current === undefined && (

@@ -3,6 +3,7 @@ import type { ChangedFile, LineComment } from '../../../../contract/school-marki
 import { diffLines, foldLines } from '../../../../course/diff/line-diff.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { Button } from '../../../design/index.ts'
+import diff from '../../../practice/review/Diff.module.css'
 import { CommentField } from './CommentField.tsx'
 import styles from './marking.module.css'
 
@@ -48,7 +49,7 @@ export function Code({ file: { path, starter, text }, comments, remarks, isReadO
   }
   return (
     <section className={styles.file} aria-label={path} onKeyDown={moveFocus}>
-      <div className={styles.path}>
+      <div className={diff.path}>
         <code>{escapeBidi(path)}</code>
         {folded.length !== all.length && !hidesComment && (
           <Button variant="quiet" size="sm" onPress={() => setWhole(!wantsWhole)}>
@@ -59,7 +60,7 @@ export function Code({ file: { path, starter, text }, comments, remarks, isReadO
       {text === null && <p className={styles.note}>This file is binary, or too long to show here.</p>}
       {lines.slice(0, MAX_LINES).map((line) => {
         const { sign, number } = line
-        if (sign === '⋯') return <div key={sign + number} className={styles.gap} />
+        if (sign === '⋯') return <div key={sign + number} className={diff.gap} />
         const content = (
           <>
             <span>{sign === '-' ? '' : number}</span>

@@ -3,7 +3,7 @@ import { signedPoints } from '../../../../lib/signed-points.ts'
 import type { MarkDraft } from '../../stores/typed-marks.ts'
 import { Kbd } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
-import { Select, Warning } from '../../staff/controls.tsx'
+import { Options, Select, Warning } from '../../staff/controls.tsx'
 import common from '../../staff/teach.module.css'
 import styles from './marking.module.css'
 
@@ -73,11 +73,7 @@ export function MarkFields({ rubric, remarks, draft, onChange, onDone }: Props) 
       {remarks.length > 0 && (
         <Select label="Reuse a remark" value="" onChange={({ target }) => addRemark(target.value)}>
           <option value="">Choose one…</option>
-          {remarks.map((remark) => (
-            <option key={remark} value={remark}>
-              {remark}
-            </option>
-          ))}
+          <Options of={remarks.map((remark) => [remark, remark])} />
         </Select>
       )}
     </>

@@ -136,7 +136,7 @@ function MarkLesson({ lesson, choice }: { lesson: string; choice: ReactNode }) {
       {list && !entry && (
         <p>
           {isWaiting
-            ? 'The submissions are still waiting for the grader.'
+            ? 'The submissions are still waiting for automatic grading.'
             : 'Nobody has a graded submission in this lesson yet.'}
         </p>
       )}

@@ -98,8 +98,8 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
             value={String(startsFull)}
             onChange={({ target }) => setStartsFull(target.value === 'true')}
           >
-            <option value="false">At 0, and items add</option>
-            <option value="true">At the maximum, and items deduct</option>
+            <option value="false">At 0, and items add points</option>
+            <option value="true">At the maximum, and items deduct points</option>
           </Select>
         </div>
         {rows.map(({ id, text, points }, i) => (

@@ -17,7 +17,8 @@ export function StrandedMarks({ lesson, list }: { lesson: string; list: MarkingL
       return (
         <div key={key} className={common.row}>
           <Warning>
-            You have not saved a mark for work that is no longer listed here.{words && ` You wrote: “${words}”`}
+            You have not saved a mark for work that is no longer listed here. Its learner may have left the class.
+            {words && ` You wrote: “${words}”`}
           </Warning>
           <Button onPress={() => setDrafts(others)}>Discard that mark</Button>
         </div>

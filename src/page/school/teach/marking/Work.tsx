@@ -165,7 +165,7 @@ function LoadedWork({
         <div className={styles.bar}>
           {isOvertaken && (
             <Warning>
-              {mark?.by ?? 'Somebody'} has marked this meanwhile
+              {mark?.by ?? 'Somebody'} has just marked this work
               {standing.marks && `, with ${standing.marks.points} of ${standing.marks.pointsMax}`}. Your mark is not
               saved.
             </Warning>
@@ -209,9 +209,9 @@ function About({ lesson, entry: { learner, partners }, work }: Pick<Props, 'less
           Fails: <InlineCode text={failed.map(({ title }) => title).join(' · ')} />
         </p>
       )}
-      {standing.isOverridden && <Warning>Points by hand replace this learner’s grade, including this mark.</Warning>}
+      {standing.isOverridden && <Warning>An override replaces this learner’s grade, including this mark.</Warning>}
       {mark && mark.submission !== submission && (
-        <Warning>This mark was given to an earlier submission. Saving it here drops its comments on lines.</Warning>
+        <Warning>This mark was given to an earlier submission. Saving it here removes its line comments.</Warning>
       )}
     </>
   )

@@ -28,11 +28,11 @@ const MEANINGS: Partial<Record<Attention['kind'], Meaning>> = {
 
 /** What to do, where no button can do it all. */
 const ADVICE: Partial<Record<Attention['kind'], string>> = {
-  'faulty-checks': 'Once the check is corrected and the school restarted, regrade the lesson.',
-  'no-deadline': 'Make the lessons that you do not assign practice, or give them a date.',
-  overtaken: 'Remove the points by hand, or save the decision again with a comment to keep them.',
-  'work-elsewhere': 'An instructor of both classes can move it here. If that class is over, archive it instead.',
-  'grading-yaml': 'Correct the name in that file, or make the exception in the learner’s cell.',
+  'faulty-checks': 'Fix the check, restart the school, then regrade the lesson.',
+  'no-deadline': 'Give these lessons a deadline, or set unassigned ones to Practice under Scheme.',
+  overtaken: 'Remove the override, or keep it by saving the decision again with a comment.',
+  'work-elsewhere': 'An instructor of both classes can move the work here. If the other class is over, archive it.',
+  'grading-yaml': 'Correct the name in grading.yaml, or set the exception under Grades.',
 }
 
 /** [SC23] Each item comes with the way to resolve it. */
@@ -177,8 +177,8 @@ function ReleaseCertificate() {
       preview={() => request}
       onConfirm={release}
     >
-      Whoever has passed all the lessons that the course has now can then get a certificate for the whole course. It
-      stays valid if you add lessons later.
+      Anyone who has passed all the current lessons can then get a certificate for the whole course. It stays valid if
+      you add lessons later.
     </Confirm>
   )
 }

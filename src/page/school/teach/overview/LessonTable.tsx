@@ -1,5 +1,6 @@
 import type { LessonSummary } from '../../../../contract/school-teach.ts'
 import { plural } from '../../../../lib/plural.ts'
+import { ColumnHeads } from '../../../design/ColumnHeads.tsx'
 import { Badge } from '../../../design/index.ts'
 import { Card } from '../../staff/controls.tsx'
 import { Histogram } from '../Histogram.tsx'
@@ -19,17 +20,7 @@ export function LessonTable({ onOpen }: { onOpen: Open }) {
   return (
     <Card title="Lessons">
       <table className={styles.lessons}>
-        <thead>
-          <tr>
-            <th scope="col">Lesson</th>
-            <th scope="col">Grades, 0 to 100%</th>
-            {['Graded', 'Median', ...Object.values(COUNTS)].map((title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeads titles={['Lesson', 'Grades, 0 to 100%', 'Graded', 'Median', ...Object.values(COUNTS)]} />
         {parts.map(({ id, title, lessons }) => (
           <tbody key={id}>
             {parts.length > 1 && (

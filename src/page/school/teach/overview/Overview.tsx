@@ -73,7 +73,7 @@ function Totals() {
           'Lessons graded': `${graded} of ${lessons.length}`,
         }}
       />
-      {totals.count === 0 ? <p className={common.soft}>No lesson is in a total yet.</p> : <Histogram grades={totals} />}
+      {totals.count === 0 ? <p className={common.soft}>There are no totals yet.</p> : <Histogram grades={totals} />}
     </Card>
   )
 }

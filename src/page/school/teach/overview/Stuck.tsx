@@ -46,7 +46,7 @@ export function Mistakes() {
   const titleOf = useLessonTitle()
   return (
     <Card title="Common mistakes">
-      {mistakes.length === 0 && <p className={common.soft}>There are none at the moment.</p>}
+      {mistakes.length === 0 && <p className={common.soft}>No common mistakes at the moment.</p>}
       <ShortList first={FEW}>
         {mistakes.map(({ lesson, title, hint, learners, count }) => (
           <li key={lesson + title + hint}>

@@ -26,7 +26,7 @@ export function FormerRow({ learner, onChange }: { learner: FormerLearner; onCha
         </p>
         {grades.length > 0 && (
           <details>
-            <summary>{movedTo === null ? 'Their grades' : 'The grades that stayed here'}</summary>
+            <summary>{movedTo === null ? 'Their grades' : 'Grades kept in this class'}</summary>
             {grades.map((grade) => (
               <p key={grade.lesson} className={common.soft}>
                 {grade.title}: {pointsText(grade)}

@@ -34,7 +34,7 @@ export function Groups({ roster, onChange }: RosterProps) {
         {count === 0
           ? 'Everybody works alone.'
           : `${plural(count, 'group')}, and ${plural(alone, 'learner')} without one.`}{' '}
-        <span className={common.soft}>Groups apply to the lessons that are group work, under Scheme.</span>
+        <span className={common.soft}>Groups apply to lessons set as group work under Scheme.</span>
       </p>
       {canEdit && (
         <div>
@@ -104,8 +104,8 @@ function GroupsDialog({ learners, onChange, onClose }: { learners: Member[]; onC
           ))}
         </div>
         <p className={common.soft}>
-          Learners with the same group name work together. Whoever changes group takes along what they have handed in
-          themselves, loses the rest of their old group’s work, and gets that of the new one.
+          Learners with the same group name work together. A learner who changes group keeps their own hand-ins, loses
+          the old group’s other work, and gets the new group’s.
         </p>
         {data !== undefined && data.lessons.length > 0 && (
           <LessonTicks all={data.lessons} chosen={lessons} onChange={setLessons} />
@@ -125,8 +125,8 @@ interface LessonTicksProps {
 }
 
 function hintOf({ isKept, isOver }: GroupLesson): string {
-  if (isKept) return 'It has kept earlier groups. Tick it only to replace them with those above.'
-  return isOver ? 'It is over. Tick it only if its groups were wrong.' : 'Untick it if the class has finished it.'
+  if (isKept) return 'This lesson uses earlier groups. Tick it only to replace them.'
+  return isOver ? 'This lesson is over. Tick it only if its groups were wrong.' : 'Untick this lesson if it is over.'
 }
 
 /** [SC153] */
@@ -134,7 +134,7 @@ function LessonTicks({ all, chosen, onChange }: LessonTicksProps) {
   const ticked = chosen ?? all.filter(followsByDefault).map(({ lesson }) => lesson)
   return (
     <fieldset className={common.fieldset}>
-      <legend>Lessons with hand-ins that get these groups</legend>
+      <legend>Also apply these groups to lessons with hand-ins</legend>
       {all.map((one) => (
         <Tick
           key={one.lesson}
@@ -146,7 +146,7 @@ function LessonTicks({ all, chosen, onChange }: LessonTicksProps) {
           }
         />
       ))}
-      <p className={common.soft}>An unticked lesson keeps its present groups, even for late work.</p>
+      <p className={common.soft}>An unticked lesson keeps its current groups, even for late work.</p>
     </fieldset>
   )
 }

@@ -62,7 +62,7 @@ export function Invitations({ roster, onChange }: RosterProps) {
         </div>
       )}
       <p className={styles.soft}>
-        An assistant sees all that you do, and can only mark, comment, answer and supervise.
+        An assistant sees everything that you see, but can only mark, comment, answer and supervise.
       </p>
       {roster.invitations > 0 && (
         <div>
@@ -72,7 +72,7 @@ export function Invitations({ roster, onChange }: RosterProps) {
             button="Withdraw them"
             onConfirm={withdraw}
           >
-            Nobody else can join with them, and that includes personal links. Those who have joined stay in the class.
+            All invitation links stop working, including personal links. Current members stay in the class.
           </Confirm>
         </div>
       )}

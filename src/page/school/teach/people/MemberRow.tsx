@@ -5,7 +5,7 @@ import { Badge } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { useAccount, useSchool } from '../../use-school.ts'
 import { Confirm } from '../../staff/Confirm.tsx'
-import { Select, Tick } from '../../staff/controls.tsx'
+import { Options, Select, Tick } from '../../staff/controls.tsx'
 import type { ActionRequest } from '../../staff/effects/FormEffect.tsx'
 import common from '../../staff/teach.module.css'
 import { dayText } from '../../staff/times.ts'
@@ -52,7 +52,7 @@ export function MemberRow(props: MemberProps) {
         </p>
         {code !== '' && (
           <p role="status">
-            This code signs them in once. They should then add a way to sign in:{' '}
+            This code signs them in once. They should then add a passkey or password:{' '}
             <code className={common.secret}>{code}</code>
           </p>
         )}
@@ -70,7 +70,7 @@ export function MemberRow(props: MemberProps) {
               onConfirm={recover}
             >
               This signs them out everywhere, and their passkeys, password, college sign-in and earlier codes stop
-              working. Whoever has the new code gets the account, so make sure who is asking.
+              working. Whoever has the new code gets the account, so verify who is asking.
             </Confirm>
           )}
           {canEdit && <Leaving path={path} member={member} onChange={onChange} />}
@@ -110,17 +110,13 @@ function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps &
         <Tick
           name="confirmsName"
           label="This is their real name"
-          hint="They chose it, so grading.yaml ignores it until you confirm it."
+          hint="The learner chose this name, so entries for it in grading.yaml apply only once you confirm it."
         />
       )}
       {isLearner && hasRoster && <PlaceField roster={roster} member={member} />}
       {member.deleted === null && (
         <Select label="Role" name="role" defaultValue={member.role}>
-          {Object.entries(ROLES).map(([role, title]) => (
-            <option key={role} value={role}>
-              {title}
-            </option>
-          ))}
+          <Options of={Object.entries(ROLES)} />
         </Select>
       )}
     </div>
@@ -135,7 +131,7 @@ function EditMember({ path, member, hasRoster, roster, onChange }: MemberProps &
       preview={(values) => requestsOf(values).at(-1) ?? null}
       onConfirm={save}
     >
-      {isLearner && 'The name is their account’s, so it changes in every class and on new certificates. '}
+      {isLearner && 'This renames their account, so the name changes in every class and on new certificates. '}
       Assistants and instructors see everybody’s work and the withheld checks, and have no grades.
     </Confirm>
   )
@@ -158,11 +154,9 @@ function PlaceField({
         ([label, entries]) =>
           entries.length > 0 && (
             <optgroup key={label} label={label}>
-              {entries.map((entry) => (
-                <option key={entry.id} value={entry.id}>
-                  {joinWithDots(entry.name, entry.studentNumber || entry.email)}
-                </option>
-              ))}
+              <Options
+                of={entries.map((entry) => [entry.id, joinWithDots(entry.name, entry.studentNumber || entry.email)])}
+              />
             </optgroup>
           ),
       )}

@@ -5,7 +5,7 @@ import { Button, toast } from '../../../design/index.ts'
 import { Form } from '../../parts.tsx'
 import { useActiveClasses, useSchool } from '../../use-school.ts'
 import { closeDialog } from '../../staff/close-dialog.ts'
-import { ReasonField, Select } from '../../staff/controls.tsx'
+import { Options, ReasonField, Select } from '../../staff/controls.tsx'
 import { ShownEffect } from '../../staff/effects/ShownEffect.tsx'
 import { usePreview } from '../../staff/effects/use-preview.ts'
 import common from '../../staff/teach.module.css'
@@ -47,7 +47,7 @@ export function MoveDialog({ learner, from, choices, onMoved, onClose }: MovePro
   const path = `/api/classes/${from.id}/members/${learner.id}/class`
   const { effect, problem } = usePreview(path, to ? { to: to.id } : null)
   const move = async ({ reason }: Record<string, string>) => {
-    if (effect === undefined && problem === '') throw new Error('Wait to see what the move does to their grades.')
+    if (effect === undefined && problem === '') throw new Error('Wait for the preview of their new grades.')
     await school.request('PUT', path, { to: chosen, reason })
     closeDialog(onClose)
     toast(`${learner.name} is now in ${to!.name}.`)
@@ -65,11 +65,7 @@ export function MoveDialog({ learner, from, choices, onMoved, onClose }: MovePro
             <option value="" disabled>
               Choose a class
             </option>
-            {choices.map(({ id, name }) => (
-              <option key={id} value={id}>
-                {name}
-              </option>
-            ))}
+            <Options of={choices.map(({ id, name }) => [id, name])} />
           </Select>
           {to && <ShownEffect effect={effect} problem={problem} />}
           <ReasonField />

@@ -30,8 +30,8 @@ export function NameClaims({ roster: { claims }, onChange }: RosterProps) {
         preview={requestOf}
         onConfirm={confirm}
       >
-        Each has joined under a name that is on the roster. With the place, they get its student number, and whatever
-        grading.yaml says about that person. If you are unsure of somebody, send them their personal link instead.
+        These learners joined under names on the roster. Confirming gives each that entry’s student number, and any
+        exceptions in grading.yaml. If you are unsure of somebody, send them their personal link instead.
       </Confirm>
     </div>
   )

@@ -8,7 +8,7 @@ import { Button, classes } from '../../../design/index.ts'
 import { Form, Problem } from '../../parts.tsx'
 import { useAction, useSchool } from '../../use-school.ts'
 import { closeDialog } from '../../staff/close-dialog.ts'
-import { Card, Select, Topic, Warning } from '../../staff/controls.tsx'
+import { Card, Options, Select, Topic, Warning } from '../../staff/controls.tsx'
 import { Figures } from '../Figures.tsx'
 import { ShownEffect } from '../../staff/effects/ShownEffect.tsx'
 import common from '../../staff/teach.module.css'
@@ -114,7 +114,7 @@ function Preview({ onChoose, ...preview }: RosterImport & { onChoose(columns: Co
       <p>
         Names are read from {source(columns.name)}, student numbers from {source(columns.studentNumber)}, and email
         addresses from {source(columns.email)}.
-        {matched > 0 && ` ${plural(matched, 'learner')} in the class will get the place that has their name.`}
+        {matched > 0 && ` ${plural(matched, 'learner')} in the class will be matched to the roster by name.`}
       </p>
       <div className={common.row}>
         {(['studentNumber', 'email'] as const).map((kind) => (
@@ -125,17 +125,13 @@ function Preview({ onChoose, ...preview }: RosterImport & { onChoose(columns: Co
             onChange={({ target: { value } }) => onChoose({ ...read, [kind]: value === '' ? null : Number(value) })}
           >
             <option value="">No column</option>
-            {headings.map((heading, i) => (
-              <option key={i} value={i}>
-                {heading || `Column ${i + 1}`}
-              </option>
-            ))}
+            <Options of={headings.map((heading, i) => [i, heading || `Column ${i + 1}`])} />
           </Select>
         ))}
       </div>
       {removed.length > 0 && (
         <Warning>
-          The file replaces the roster. Whoever leaves the roster stays in the class, and keeps their grades.
+          The file replaces the roster. Learners who are not in the file stay in the class, and keep their grades.
         </Warning>
       )}
       {Object.entries({ Notes: notes, Removed: removed, Added: added }).map(

@@ -31,7 +31,7 @@ export function StandingExtension({ path, member, onChange }: { path: string; me
       fields={<Fields path={`${path}/accommodation`} present={member.accommodation} />}
       onConfirm={save}
     >
-      It covers all their lessons, including those that are over and those that you add later.
+      A standing extension applies to all of this learner’s lessons, including past ones and any that you add later.
     </Confirm>
   )
 }

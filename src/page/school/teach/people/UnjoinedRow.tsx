@@ -25,7 +25,7 @@ export function UnjoinedRow({ entry }: { entry: RosterEntry }) {
         <p className={common.soft}>{formatRosterIds(entry)}</p>
         {link !== '' && (
           <p role="status">
-            Whoever opens this link gets their place, so send it only to them:{' '}
+            Anyone who opens this link joins as this learner, so send it only to them:{' '}
             <code className={common.secret}>{link}</code>
           </p>
         )}

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { MAX_DROPPED, MAX_WEIGHT, type LessonScheme } from '../../../../contract/scheme.ts'
 import type { ClassScheme, SchemeChange } from '../../../../contract/school-scheme.ts'
+import { ColumnHeads } from '../../../design/ColumnHeads.tsx'
 import { Button } from '../../../design/index.ts'
 import { Field, Problem } from '../../parts.tsx'
 import { useResource } from '../../use-resource.ts'
@@ -80,8 +81,8 @@ export function Scheme() {
           onChange={({ target }) => setDropLowest(target.valueAsNumber)}
         />
         <p className={common.aside}>
-          A total adds up the lessons that are released, and that are due or have no deadline. A weight multiplies a
-          lesson’s points and its maximum.
+          A total includes lessons whose results are released, if they are due or have no deadline. A weight multiplies
+          a lesson’s points and its maximum.
         </p>
         {canEdit && undated.length > 1 && undated.length < saved.lessons.length && (
           <Button
@@ -94,15 +95,7 @@ export function Scheme() {
       </div>
       <div className={styles.scroller} role="group" aria-label="The scheme" tabIndex={0}>
         <table className={styles.table}>
-          <thead>
-            <tr>
-              {HEADINGS.map((heading) => (
-                <th key={heading} scope="col">
-                  {heading}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <ColumnHeads titles={HEADINGS} />
           {parts.map((part) => (
             <tbody key={part.id}>
               <tr>

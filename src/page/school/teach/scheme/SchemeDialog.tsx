@@ -43,13 +43,11 @@ export function SchemeDialog({ path, title, button, done, saved, change, onSaved
         {children}
         {released.map(({ lesson, title: name, unmarked, outdated }) => (
           <div key={lesson} className={common.stack}>
-            <p>
-              The results of “{name}” come with their withheld checks and marks. A connected platform gets the grades.
-            </p>
+            <p>Learners will see their marks and withheld checks for “{name}”. A connected platform gets the grades.</p>
             {unmarked > 0 && (
               <Warning>
-                {plural(unmarked, 'submission')} {unmarked === 1 ? 'is' : 'are'} not marked yet. A grade joins its
-                learner’s total only once it is marked.
+                {plural(unmarked, 'submission')} {unmarked === 1 ? 'is' : 'are'} not marked yet. A grade counts in the
+                total only after marking.
               </Warning>
             )}
             {outdated > 0 && (

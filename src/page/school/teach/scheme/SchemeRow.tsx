@@ -5,6 +5,7 @@ import type { ClassScheme } from '../../../../contract/school-scheme.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { useAppStores } from '../../../shared/hooks.tsx'
 import { Button } from '../../../design/index.ts'
+import { Options } from '../../staff/controls.tsx'
 import { joinWithDots } from '../../staff/format-text.ts'
 import { dayText } from '../../staff/times.ts'
 import { useClass } from '../../staff/use-class.ts'
@@ -48,11 +49,7 @@ export function SchemeRow({ saved, edit, onEdit, onRelease }: Props) {
           value={counts}
           onChange={({ target }) => setCounts(target.value as Counts)}
         >
-          {COUNTS.map((one) => (
-            <option key={one} value={one}>
-              {COUNTS_AS[one]}
-            </option>
-          ))}
+          <Options of={COUNTS.map((one) => [one, COUNTS_AS[one]])} />
         </select>
       </td>
       <td data-label="Weight">
@@ -74,18 +71,14 @@ export function SchemeRow({ saved, edit, onEdit, onRelease }: Props) {
           value={release}
           onChange={({ target }) => onEdit({ release: target.value as Release })}
         >
-          {RELEASES.map((one) => (
-            <option key={one} value={one}>
-              {RELEASED[one]}
-            </option>
-          ))}
+          <Options of={RELEASES.map((one) => [one, RELEASED[one]])} />
         </select>{' '}
         {held > 0 && !disabled && edit?.release === undefined && (
           <Button size="sm" aria-label={`Release the results of ${title}`} onPress={onRelease}>
             Release {plural(held, 'result')}…
           </Button>
         )}
-        {release === 'deadline' && due === null && <small>Without a deadline, they stay held back.</small>}
+        {release === 'deadline' && due === null && <small>With no deadline, results stay hidden.</small>}
       </td>
       <td data-label={isSitting ? undefined : 'Group work'}>
         {!isSitting && (

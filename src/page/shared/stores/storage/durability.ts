@@ -29,15 +29,15 @@ export interface StorageState {
 const WORDS: Record<StorageRisk, Pick<StorageState, 'title' | 'text'>> = {
   persistent: {
     title: 'This browser has agreed to keep your work.',
-    text: 'It is lost only if you clear the site’s data, or if this is a private window and you close it.',
+    text: 'Your work is lost only if you clear the site’s data, or if this is a private window and you close it.',
   },
   'best-effort': {
     title: 'This browser has not promised to keep your work.',
-    text: 'It may delete it when the disk is nearly full, and a private window deletes it when you close it.',
+    text: 'The browser may delete your work when the disk is nearly full, or when you close a private window.',
   },
   inactivity: {
     title: 'This browser may delete your work after seven days without a visit.',
-    text: 'Safari does that, as do other browsers on an iPhone or iPad. A private window deletes it when you close it.',
+    text: 'Safari does that, as do other browsers on an iPhone or iPad. Closing a private window also deletes your work.',
   },
   frame: {
     title: 'Your work may be deleted when you quit the browser.',

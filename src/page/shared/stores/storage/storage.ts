@@ -1,3 +1,5 @@
+import { parseJson } from '../../../../lib/parse-json.ts'
+
 export const SETTINGS_KEY = 'faultline:settings'
 
 let sealed = (): boolean => false
@@ -25,11 +27,7 @@ export function tryUnsealed<T>(action: (storage: Storage) => T): T | undefined {
 export function readJson(key: string): unknown {
   const text = tryWebStorage((storage) => storage.getItem(key))
   if (text === undefined || text === null) return undefined
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
+  return parseJson(text)
 }
 
 /** Returns false if the browser refuses. */

@@ -38,7 +38,7 @@ export function KeyHelp({ isOpen, onClose, commands }: { isOpen: boolean; onClos
               ['Comment a line', 'Ctrl+/'],
               ['Next problem', 'Alt+F8'],
               ['Suggestions', 'Ctrl+Space'],
-              ['Arguments of a call', 'Ctrl+Shift+Space'],
+              ['Parameter hints', 'Ctrl+Shift+Space'],
               ['Documentation', 'F1'],
               ['Go to definition', 'F12'],
               ['Find references', 'Shift+F12'],

@@ -15,6 +15,7 @@ import { offerUndo } from '../../../workbench/commands/undo.ts'
 import { useKeyListener } from './use-key-listener.ts'
 import { CommandContext } from '../../../workbench/commands/use-command.ts'
 import { lazyDialog } from '../../../design/lazy.tsx'
+import type { LessonApp } from '../../../lesson/stores/ports.ts'
 import type { PlaygroundApp } from '../../../playground/stores/ports.ts'
 
 const SolutionDialog = lazyDialog(() => import('../../../lesson/SolutionDialog.tsx'))
@@ -39,7 +40,7 @@ type Overlay =
 
 /** The lesson's commands, their keys, and the dialogs that some of them open. */
 export function LessonCommands({ children }: { children: ReactNode }) {
-  const app = useAppStores<PlaygroundApp>()
+  const app = useAppStores<PlaygroundApp & LessonApp>()
   const stores = useLessonStores()
   const [, navigate] = useLocation()
   const [overlay, setOverlay] = useState<Overlay>(null)
@@ -102,9 +103,8 @@ export function LessonCommands({ children }: { children: ReactNode }) {
   )
 
   const commands = useCallback((): Command[] => listLessonCommands(app, stores, actions), [app, stores, actions])
-  // [U18] Only the palette offers the next help, so that loads with it.
   const inPalette = useCallback(
-    () => [...commands(), ...(there?.helpCommands(app, stores, actions) ?? [])],
+    () => [...commands(), ...(there?.listPaletteCommands(app, stores, actions) ?? [])],
     [commands, there, app, stores, actions],
   )
   const runCommand = useCallback(

@@ -1,18 +1,16 @@
 import { hasPassed } from '../../../lab/stores/checks.ts'
-import { passedEarlier } from '../../../lesson/stores/passed-earlier.ts'
-import type { AppStores } from '../../../shared/stores/app-stores.ts'
+import { passedEarlier } from '../../../lab/stores/passed-earlier.ts'
+import type { LessonApp } from '../../../lesson/stores/ports.ts'
 import type { LessonStores } from '../../../lab/index.ts'
-import { findDueDefence } from '../../../course/due-defence.ts'
 import { findNextDestination } from '../../../course/next-lesson.ts'
 import { getPathName } from '../../../course/path-name.ts'
 import { findLessonPosition } from '../../../course/lesson-position.ts'
-import { enterNow } from '../../../workbench/ensure-lab.ts'
 import type { Command, PageActions } from '../../../shared/command.ts'
 import type { VersionedStores } from '../../../workbench/versions/stores/versions.ts'
 
 /** Runs the checks. Once every check has passed, the same key leads on. */
 export function checkCommands(
-  app: AppStores,
+  app: LessonApp,
   { lesson, checks, ui, workspace, shared }: LessonStores,
   page: PageActions,
 ): Command[] {
@@ -32,41 +30,25 @@ export function checkCommands(
     enabled: checks.getState().status !== 'running',
     run: check,
   }
-  const { checksAhead, setChecksAhead } = app.settings.getState()
-  const ahead: Command = {
-    id: 'checks-ahead',
-    title: checksAhead ? 'Do not run checks in the background' : 'Run checks in the background',
-    group: 'Lab',
-    paletteOnly: true,
-    run: () => setChecksAhead(!checksAhead),
-  }
-  if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }, ahead]
+  if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }]
   const { byLesson } = app.progress.getState()
   const next =
-    findDueDefence(lesson, byLesson[lesson.id]) ??
+    app.followUp(lesson, byLesson[lesson.id]).due ??
     findNextDestination(app.cards, lesson.id, byLesson, getPathName(app.cards, app.settings.getState()))
   const { button: title, run } = ui.getState().lastStep ?? {
     button: `Go on: ${next.title}`,
     run: () => page.goTo(next.path),
   }
-  return [{ ...command, paletteOnly: true }, { id: 'go-on', title, group: 'Lab', keys: 'Ctrl+Enter', run }, ahead]
+  return [
+    { ...command, paletteOnly: true },
+    { id: 'go-on', title, group: 'Lab', keys: 'Ctrl+Enter', run },
+  ]
 }
 
-/** The learner's own tests, and the versions that Check has kept. */
-export function testCommands(stores: VersionedStores, page: PageActions): Command[] {
-  const pytest: Command = {
-    id: 'pytest',
-    title: 'Run my tests with pytest',
-    group: 'Lab',
-    paletteOnly: true,
-    run() {
-      stores.ui.getState().showPanel('terminal')
-      enterNow(stores, 'pytest')
-    },
-  }
-  if (stores.versions === undefined || stores.lesson.sitting) return [pytest]
+/** The versions that Check has kept. */
+export function versionCommands(stores: VersionedStores, page: PageActions): Command[] {
+  if (stores.versions === undefined || stores.lesson.sitting) return []
   return [
-    pytest,
     {
       id: 'versions',
       title: 'Compare with an earlier version…',

@@ -1,14 +1,14 @@
 import { isBroker } from '../../../../contract/lab.ts'
-import { clockText } from '../../../../views/reducers/index.ts'
 import { countEdited } from '../../../workbench/count-edited.ts'
 import { canEdit, canShare, isOwnProject, isLive, type LessonStores, type RunState } from '../../../lab/index.ts'
 import { PANELS, PANEL_KEYS, PANEL_TITLES, type PanelId } from '../../../shared/stores/contract.ts'
 import type { AppStores } from '../../../shared/stores/app-stores.ts'
+import type { LessonApp } from '../../../lesson/stores/ports.ts'
 import { stepToEvent } from '../../../workbench/time/next-event.ts'
 import { editorActions } from '../../../editor/actions.ts'
 import { sidebarCommands } from '../../../workbench/files/sidebar-commands.ts'
-import type { Command, PageActions } from '../../../shared/command.ts'
-import { checkCommands, testCommands } from './check-commands.ts'
+import type { Command, PageActions, WithOwnCommands } from '../../../shared/command.ts'
+import { checkCommands, versionCommands } from './check-commands.ts'
 import { courseCommands, navigationCommands } from '../../../course/search/course-commands.ts'
 import { layoutCommands } from '../../../workbench/commands/layout-commands.ts'
 import { applyEditsNow, runAgain } from '../../../workbench/commands/run-commands.ts'
@@ -22,8 +22,12 @@ export type { Command, PageActions } from '../../../shared/command.ts'
 const SPEEDS = [1, 10] as const
 
 /** All commands with their names and keys. The palette, the list of keys and the key handler read this table. */
-export function listLessonCommands(app: AppStores, stores: LessonStores, page: PageActions): Command[] {
-  return adaptCommandsToSitting(
+export function listLessonCommands(
+  app: LessonApp,
+  stores: LessonStores & WithOwnCommands,
+  page: PageActions,
+): Command[] {
+  const usual = adaptCommandsToSitting(
     [
       ...lab(stores, page),
       ...checkCommands(app, stores, page),
@@ -31,7 +35,7 @@ export function listLessonCommands(app: AppStores, stores: LessonStores, page: P
       ...time(stores, page),
       ...sidebarCommands(app, stores),
       ...files(stores, page),
-      ...testCommands(stores, page),
+      ...versionCommands(stores, page),
       ...view(app, stores, page),
       ...layoutCommands(app, stores),
       ...places(app, stores, page),
@@ -39,6 +43,7 @@ export function listLessonCommands(app: AppStores, stores: LessonStores, page: P
     stores,
     page,
   )
+  return stores.adaptCommands?.(usual, page) ?? usual
 }
 
 function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
@@ -82,7 +87,7 @@ function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
 
 function time(stores: LessonStores, page: PageActions): Command[] {
   const { run, ui } = stores
-  const { status, left, setSpeed } = run.getState()
+  const { status, setSpeed } = run.getState()
   const live = isLive({ status })
   return [
     {
@@ -119,24 +124,6 @@ function time(stores: LessonStores, page: PageActions): Command[] {
       run: () => setSpeed({ mode: 'max' }),
     },
     { id: 'now', title: 'Back to now', group: 'Time', keys: 'Alt+0', run: () => ui.getState().backToNow() },
-    ...left.toReversed().flatMap((other, i): Command[] => [
-      {
-        id: `left-${i}`,
-        title: `View the run that you left for ${clockText(other.leftFor)}`,
-        group: 'Time',
-        paletteOnly: true,
-        enabled: live,
-        run: () => ui.getState().showLeft(other),
-      },
-      {
-        id: `back-${i}`,
-        title: `Bring back the run that you left for ${clockText(other.leftFor)}`,
-        group: 'Time',
-        paletteOnly: true,
-        enabled: live,
-        run: () => run.getState().goTo({ log: other.events, t: other.now }),
-      },
-    ]),
     {
       id: 'share',
       title: 'Copy a link to this moment',
@@ -317,21 +304,6 @@ function view(app: AppStores, { run, ui }: LessonStores, page: PageActions): Com
         else ui.getState().showPanel(panel)
       },
     })),
-    {
-      id: 'dashboards',
-      title: 'Grafana dashboards',
-      group: 'View',
-      paletteOnly: true,
-      enabled: run.getState().lab?.services.some(({ grafana }) => grafana) ?? false,
-      run: () => ui.getState().showMetrics('dashboards'),
-    },
-    {
-      id: 'explore',
-      title: 'Explore metrics with PromQL (Prometheus)',
-      group: 'View',
-      paletteOnly: true,
-      run: () => ui.getState().showMetrics('explore'),
-    },
     { id: 'pane', title: 'Next pane', group: 'View', keys: 'F6', run: page.nextPane },
     {
       id: 'theme',
@@ -358,7 +330,7 @@ function places(app: AppStores, { lesson, folder }: LessonStores, page: PageActi
     { id: 'index', title: 'All lessons', group: 'Go to', keys: 'Alt+I', run: () => page.goTo('/') },
     {
       id: 'folder',
-      title: folder === null ? 'A folder of your own…' : 'Another folder…',
+      title: folder === null ? 'Open a folder of your own…' : 'Another folder…',
       group: 'Go to',
       keys: 'Alt+O',
       run: () => page.goTo(folder === null ? '/folder' : '/folder/choose'),

@@ -4,7 +4,7 @@ export { LinkDialog } from '../../../workbench/share/LinkDialog.tsx'
 export { ResetDialog } from '../../../workbench/ResetDialog.tsx'
 export { SolutionQuestion } from '../../../lesson/SolutionQuestion.tsx'
 export { CommandPalette } from '../../../course/search/CommandPalette.tsx'
-export { helpCommands } from './help-commands.ts'
+export { listPaletteCommands } from './palette-commands.ts'
 export { KeyHelp } from './KeyHelp.tsx'
 /** Other controls that open on a click are in the same chunk, because they use the same library. */
 export * from '../../../design/opened.ts'

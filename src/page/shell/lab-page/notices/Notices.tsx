@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import { computeFileEdits } from '../../../../contract/files.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
-import { useLessonStores, useRun, useWorkspace, isLive } from '../../../lab/index.ts'
+import { isDeployed, useLessonStores, useRun, useWorkspace, isLive } from '../../../lab/index.ts'
 import { useServiceFailures } from '../../../editor/use-service-failures.ts'
 import { showFailure } from './show-failure.ts'
 import { useCommand } from '../../../workbench/commands/use-command.ts'
@@ -37,7 +37,7 @@ export function Notices() {
       <LazyPackageNotices>
         <ComposeChanged />
       </LazyPackageNotices>
-      {hasCluster && shared === null && kind !== 'sitting' && (
+      {hasCluster && shared === null && !isDeployed(kind) && (
         <Suspense>
           <ClusterNotices />
         </Suspense>
@@ -157,14 +157,14 @@ function ComposeChanged() {
   if (!isStale) return null
   return (
     <Notice
-      title="The lab's setup has changed."
+      title="The lab's configuration has changed."
       actions={
         <Button size="sm" onPress={() => command('run')}>
           Run again
         </Button>
       }
     >
-      The lab keeps its old setup until you run it again.
+      The lab keeps its old configuration until you run it again.
     </Notice>
   )
 }

@@ -53,8 +53,8 @@ export function WentBack() {
       }
     >
       {difference === null
-        ? `The one that you left at ${clockText(other.now)} is kept.`
-        : `At ${clockText(difference.t)} it first differs from the one that you left. ${difference.what}: ${difference.here} now, ${difference.there} there.`}
+        ? `The original run, up to ${clockText(other.now)}, is kept.`
+        : `At ${clockText(difference.t)} it first differs from the original. ${difference.what}: ${difference.here} now, ${difference.there} originally.`}
       <EarlierFiles />
     </Notice>
   )
@@ -68,7 +68,7 @@ function EarlierFiles() {
   return (
     <>
       {' '}
-      The services still run the earlier {earlier.join(', ')}.{' '}
+      The services still run the earlier version of {earlier.join(', ')}.{' '}
       <Button size="sm" variant="quiet" onPress={() => command('apply')}>
         Use my edits
       </Button>

@@ -1,11 +1,19 @@
 import { Suspense, useEffect, useState, type ComponentType } from 'react'
 import { isBroker, getServerSystem } from '../../../../contract/lab.ts'
-import { getLayoutLab, useChecks, useLessonStores, useRun, useUi, useViewedLogHas } from '../../../lab/index.ts'
+import {
+  isDeployed,
+  getLayoutLab,
+  useChecks,
+  useLessonStores,
+  useRun,
+  useUi,
+  useViewedLogHas,
+} from '../../../lab/index.ts'
 import { PANELS, PANEL_TITLES, type PanelId } from '../../../shared/stores/contract.ts'
 import { summariseChecks } from '../../../shared/stores/progress/check-summary.ts'
 import { faults, functions, hasBus, hasDatabase, modelRuns } from '../../../../views/reducers/index.ts'
 import { bufferTyping } from '../../../shared/early-input.ts'
-import { Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '../../../design/index.ts'
+import { Button, Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '../../../design/index.ts'
 import { useSqliteServices } from '../../../panels/database/use-sqlite-services.ts'
 import { sentRequests } from '../../../panels/http/history.ts'
 import { whenIdle } from '../../../shared/idle.ts'
@@ -79,8 +87,8 @@ const PANEL_CONTENT: Record<PanelId, Pick<TabItem<PanelId>, 'content' | 'extra'>
 }
 
 /** The panels of a lesson behind one row of tabs. */
-export function PanelDeck() {
-  const { ui, experiments, lesson } = useLessonStores()
+export function PanelDeck({ onShowMap }: { onShowMap?: (() => void) | undefined }) {
+  const { ui, experiments, lesson, kind } = useLessonStores()
   const panel = useUi((state) => state.panel)
   const isOfCheck = useUi((state) => state.source.kind === 'check')
   const has: Partial<Record<PanelId, boolean>> = {
@@ -89,7 +97,7 @@ export function PanelDeck() {
     cost: useHasFunctions(),
     models: useHasModels(),
     experiment: experiments !== undefined,
-    checks: lesson.sitting === undefined,
+    checks: lesson.sitting === undefined && !isDeployed(kind),
   }
   const hasAllTabs = useIsIntroduced('all-tabs')
   const isTouch = useIsTouch()
@@ -137,7 +145,16 @@ export function PanelDeck() {
         items={items}
         selected={items.some(({ id }) => id === panel) ? panel : 'requests'}
         hasMenu
-        tools={<EnlargeButton part="panel" />}
+        tools={
+          <>
+            {onShowMap && (
+              <Button size="sm" variant="quiet" onPress={onShowMap}>
+                Show map
+              </Button>
+            )}
+            <EnlargeButton part="panel" />
+          </>
+        }
         notice={isOfCheck && panel !== 'checks' && <BANNER.Panel />}
         onSelect={select}
       />

@@ -132,7 +132,7 @@ const REFUSALS: Record<string, string> = {
   NotFoundError: 'The folder, or a file in it, cannot be found. If it was moved or renamed, open it again.',
   NoModificationAllowedError: 'The folder is not writable: it is read-only, or another program has locked the file.',
   QuotaExceededError: 'The disk is full.',
-  TypeMismatchError: 'A folder is in the way of a file, or the other way round.',
+  TypeMismatchError: 'A file and a folder would have the same name.',
 }
 
 async function told<T>(action: () => Promise<T>): Promise<T> {

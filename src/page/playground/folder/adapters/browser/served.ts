@@ -31,7 +31,9 @@ export async function servedFolder(base: string, token: string): Promise<Folder>
     if (response.ok) return answer
     const problem = problemSchema.safeParse(answer)
     throw new Error(
-      problem.success ? problem.data.error : `The folder's server responded with status ${response.status}.`,
+      problem.success
+        ? problem.data.error
+        : `\`faultline open\` responded with status ${response.status}. Check its terminal.`,
     )
   }
   const read = async () => readingSchema.parse(await ask(FOLDER_ENDPOINTS.files))

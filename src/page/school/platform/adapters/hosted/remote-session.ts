@@ -10,7 +10,7 @@ export async function remoteSession(own: Window, allowed: readonly string[]): Pr
   if (!allowed.includes(origin)) {
     throw new PlatformError(
       `This site does not send results to ${origin}. ` +
-        `Ask your instructor to build it with \`--allow-platform ${origin}\`.`,
+        `Ask your instructor to rebuild the site with \`--allow-platform ${origin}\`.`,
     )
   }
   const call = callerOf(port)
@@ -37,7 +37,7 @@ export async function remoteSession(own: Window, allowed: readonly string[]): Pr
 
 function welcome(own: Window): Promise<{ origin: string; port: MessagePort }> {
   return new Promise((resolve, reject) => {
-    const giveUp = (): void => reject(new PlatformError(`This page was opened outside it. ${OPEN_AGAIN}`))
+    const giveUp = (): void => reject(new PlatformError(`This page was opened outside the platform. ${OPEN_AGAIN}`))
     if (own.parent === own) return giveUp()
     const timer = setTimeout(giveUp, WAIT_MS)
     own.addEventListener('message', ({ source, origin, data, ports: [port] }) => {

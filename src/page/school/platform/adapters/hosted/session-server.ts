@@ -52,7 +52,7 @@ export class SessionServer {
   async #replyTo({ id, name, argument }: Call): Promise<Reply> {
     try {
       if (!Object.hasOwn(this.#handlers, name))
-        throw new PlatformError('Its package is older than this site. Ask your instructor to upload a new one.')
+        throw new PlatformError('The course package is out of date. Ask your instructor to upload a new one.')
       return { id, value: await this.#handlers[name](argument) }
     } catch (error) {
       return error instanceof PlatformError

@@ -1,0 +1,15 @@
+import type { ActivityStorage } from '../../shared/stores/ports.ts'
+import { openIncidentSchema, type OpenIncident } from './schemas.ts'
+
+const NAME = 'open-incident'
+
+/** [IP3] A learner has at most one incident open. */
+export const readOpenIncident = (storage: ActivityStorage): OpenIncident | undefined =>
+  openIncidentSchema.safeParse(storage.read(NAME)).data
+
+/** Returns false if it has to wait for room in the browser. */
+export const keepOpenIncident = (storage: ActivityStorage, open: OpenIncident | null): boolean =>
+  storage.write(NAME, open, true)
+
+/** The editor's files are stored under this id, apart from the learner's work on the lesson. */
+export const getIncidentDraftId = ({ lessonId, id }: OpenIncident): string => `${lessonId}@incident-${id}`

@@ -1,0 +1,112 @@
+import { computeFileEdits } from '../../../contract/files.ts'
+import { createChecks } from '../../lab/stores/checks.ts'
+import { followRuns } from '../../lab/stores/follow-runs.ts'
+import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
+import { createRun } from '../../lab/stores/run/index.ts'
+import type { Replay } from '../../lab/stores/run/request.ts'
+import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
+import { createUi } from '../../lab/stores/ui.ts'
+import { createLessonStores } from '../../lesson/stores/create-stores.ts'
+import type { LessonPorts } from '../../lesson/stores/ports.ts'
+import type { Lesson, RunLink } from '../../shared/stores/contract.ts'
+import type { SettingsStore } from '../../shared/stores/settings.ts'
+import { buildSharePath, writeSharePath } from '../../workbench/share/stores/share-link.ts'
+import { getIncidentDraftId } from './kept-incident.ts'
+import type { IncidentLab } from './lab.ts'
+import { createResponse, RELEASE, type Playback, type ResponseStore } from './response.ts'
+import type { OpenIncident } from './schemas.ts'
+
+export interface IncidentStores extends LessonStores {
+  lab: IncidentLab
+  response: ResponseStore
+}
+
+/** The milestone as the lab's page is to see it: the release, with neither checks nor a solution. */
+function lessonOfIncident({ lesson, apply }: IncidentLab, { incident }: OpenIncident): Lesson {
+  const { milestone: _milestone, steps: _steps, predictions: _predictions, ...kept } = lesson
+  return {
+    ...kept,
+    id: 'incident',
+    title: 'On call',
+    start: apply(incident.changes),
+    open: [...new Set(incident.changes.map(({ file }) => file))].sort(),
+    layout: 'watch',
+    prose: [],
+    checks: {},
+    solution: {},
+    hidesSolution: true,
+  }
+}
+
+/** [IP1] Opens an incident in the usual lab. Its files are a copy, with a draft of their own. */
+export async function openIncidentLab(
+  lab: IncidentLab,
+  open: OpenIncident,
+  settings: SettingsStore,
+  ports: LessonPorts,
+): Promise<IncidentStores> {
+  const lesson = lessonOfIncident(lab, open)
+  const draftId = getIncidentDraftId(open)
+  const { workspace, autosave } = openWork({ ...lesson, id: draftId }, await loadDraft(draftId, ports), ports)
+  const { seed, epoch, machinesDiffer } = lab.run
+  const replay: Replay = { files: lesson.start, epoch, machinesDiffer, commands: [], until: 0 }
+  // Edits reach the lab only with a deployment, and no deployment changes what it consists of.
+  const run = createRun(
+    { lessonId: open.lessonId, seed, files: () => replay.files, starterLab: lab.run.lab, replay },
+    { ...ports, readLab: () => ({ lab: lab.run.lab, problems: [] }) },
+  )
+  const checks = createChecks({ lesson, files: () => replay.files, checks: () => ({}), onVerdict: () => {} }, ports)
+  const ui = createUi()
+  ui.setState({ panel: 'traces' })
+  const response = createResponse(
+    {
+      lab,
+      open,
+      workspace,
+      replay(playback) {
+        Object.assign(replay, playback)
+        return run.store.getState().start()
+      },
+      // A link that is too long to write costs the post-mortem only its replay.
+      linkTo: (playback) => linkToShift(lab, playback, ports).catch(() => ''),
+    },
+    ports,
+  )
+  const stops = followRuns(run.store, checks.store, ui)
+  void response.store.getState().show(RELEASE)
+  const dispose = (): void => {
+    for (const stop of stops) stop()
+    response.dispose()
+    run.dispose()
+    checks.dispose()
+  }
+  // The customers' tokens come from the lesson, so they are nobody's secrets.
+  const published = () => [lab.lesson, replay.commands]
+  return createLessonStores({ run, checks, ui, ports, dispose }, settings, {
+    kind: 'incident',
+    lesson,
+    workspace,
+    autosave,
+    lab,
+    response: response.store,
+    published: lab.lesson,
+    project: () => ports.projectOf(lab.lesson, { ...workspace.getState().files }),
+    share: (options) => buildSharePath(lab.lesson, run.store.getState(), ui.getState(), ports, options, published()),
+  })
+}
+
+async function linkToShift({ lesson, run }: IncidentLab, playback: Playback, ports: LessonPorts): Promise<string> {
+  const { files, commands, until } = playback
+  const { computeFilesDigest, sandbox } = await ports.links()
+  const link: RunLink = {
+    lesson: lesson.id,
+    start: computeFilesDigest(lesson.start),
+    edits: computeFileEdits(lesson.start, files),
+    seed: run.seed,
+    ...(run.machinesDiffer && { machinesDiffer: true }),
+    sandbox,
+    commands,
+    until,
+  }
+  return writeSharePath(link, { published: [lesson, commands], events: [] }, ports)
+}
