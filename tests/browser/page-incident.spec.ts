@@ -64,6 +64,16 @@ test('[IP1] [IP5] a whole incident in Project 2, from the complaint to the post-
     await expect(page.getByRole('heading', { name: 'On call for your own system' })).toBeVisible()
     await expect(page.getByText('The incident is ready.')).toBeVisible(LONG)
     await look(page, '1-briefing')
+    const full = await page.evaluateHandle(() => {
+      const setItem = Object.getOwnPropertyDescriptor(Storage.prototype, 'setItem')!
+      Storage.prototype.setItem = () => {
+        throw new DOMException('full', 'QuotaExceededError')
+      }
+      return { makeRoom: () => void Object.defineProperty(Storage.prototype, 'setItem', setItem) }
+    })
+    await button(page, 'Take the call').click()
+    await expect(page.getByText(/so the incident has not begun/)).toBeVisible()
+    await full.evaluate(({ makeRoom }) => makeRoom())
     await button(page, 'Take the call').click()
     await button(page, 'Show this request').click(LONG)
   })

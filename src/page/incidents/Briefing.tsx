@@ -60,9 +60,10 @@ function usePreparation(project: Project): Preparation & { again(): void } {
       leaving.signal.addEventListener('abort', loaded.release)
       const prepared = await loaded.prepare(project, leaving.signal)
       const begin = () => {
+        const open = loaded.begin(project, prepared)
         // The incident's lab starts sooner in the sandbox that has prepared it.
         leaving.signal.removeEventListener('abort', loaded.release)
-        return loaded.begin(project, prepared)
+        return open
       }
       setState({ begin })
     }
@@ -82,7 +83,17 @@ function Rules({ id, project, onBegun }: Props & { project: Project }) {
   const next = findNextDestination(cards, id, byLesson, usePathName())
   const { begin, problem, again } = usePreparation(project)
   const [isWaiting, setWaiting] = useState(false)
-  useEffect(() => void (isWaiting && begin && onBegun(begin())), [isWaiting, begin, onBegun])
+  const [refusal, setRefusal] = useState<string>()
+  useEffect(() => {
+    if (!isWaiting || !begin) return
+    try {
+      onBegun(begin())
+    } catch (error) {
+      setRefusal(getErrorMessage(error))
+      setWaiting(false)
+    }
+  }, [isWaiting, begin, onBegun])
+  const failure = problem ?? refusal
   const { stop, cause, repair, test } = INCIDENT_POINTS
   return (
     <Message
@@ -123,9 +134,9 @@ function Rules({ id, project, onBegun }: Props & { project: Project }) {
           For ten minutes against the clock, take <Link href="/today/drill">today’s drill</Link> instead.
         </p>
       )}
-      <p role="status" className={problem === undefined ? styles.soft : styles.problem}>
-        {problem !== undefined ? (
-          <InlineCode text={problem} />
+      <p role="status" className={failure === undefined ? styles.soft : styles.problem}>
+        {failure !== undefined ? (
+          <InlineCode text={failure} />
         ) : begin ? (
           'The incident is ready.'
         ) : (

@@ -67,7 +67,9 @@ function shiftOf(files: Files): Shift {
 export function fakeIncidents() {
   const browser = fakeBrowser()
   const seen = { draws: [] as string[][], marked: [] as IncidentWork[] }
-  const fake = { findsOne: true, playing: async () => {} }
+  const fake = { findsOne: true, playing: async () => {}, refuses: (_name: string, _text: string) => false }
+  const store = browser.sittings.set.bind(browser.sittings)
+  browser.sittings.set = (name, text) => (fake.refuses(name, text) ? null! : store(name, text))
   const openLab = async (lesson: Lesson, files: Files): Promise<IncidentLab> => ({
     lesson,
     run: buildGradedRun('', files, lab, lesson),

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
+import { LOG } from '../../../src/page/incidents/stores/invitation.ts'
 import { countIncidents, keepPostMortem, readPostMortems } from '../../../src/page/incidents/stores/log.ts'
 import { writePostMortemFiles } from '../../../src/page/incidents/stores/markdown.ts'
 import { findProject } from '../../../src/page/incidents/stores/projects.ts'
@@ -171,6 +172,57 @@ describe('[IP3] an open incident', () => {
     expect((await there.app.loadProgress(backup)).openIncident).toBeNull()
     expect((await here.app.loadProgress(await there.app.saveProgress())).postMortems).toBe(1)
     expect([here.records.open(), here.records.log().length]).toEqual([undefined, 1])
+  })
+})
+
+describe('[IP9] with full storage', () => {
+  it.each([
+    ['post-mortem', (name: string) => name.startsWith('post-mortem:')],
+    ['line in the log', (name: string) => name === LOG],
+  ])('an incident stays open until its %s is stored', async (_, refuses) => {
+    const { state, edit, fake, end, tab, records } = await onCall()
+    edit(REPAIRED)
+    await state().deploy()
+    fake.refuses = refuses
+    await state().close()
+    expect(state()).toMatchObject({
+      postMortem: null,
+      isElsewhere: false,
+      notice: expect.stringContaining('still open'),
+    })
+    expect([records.log(), records.postMortem(state().open.id)]).toEqual([[], undefined])
+    end()
+
+    const reloaded = await tab()
+    expect(reloaded.records.open()).toEqual(state().open)
+    fake.refuses = () => false
+    await (await reloaded.takeCall()).state().close()
+    const later = (await tab()).records
+    expect([later.open(), later.log().length, later.postMortem(state().open.id)?.repair.length]).toEqual([
+      undefined,
+      1,
+      1,
+    ])
+  })
+
+  it('a post-mortem does without its replay if only that does not fit', async () => {
+    const { state, fake, tab } = await onCall()
+    fake.refuses = (_, text) => text.includes('/run/')
+    await state().close()
+    expect(state()).toMatchObject({ postMortem: { replay: '' }, notice: expect.stringContaining('no room') })
+    expect([state().postMortem]).toMatchObject(readPostMortems((await tab()).ports.activity))
+  })
+
+  it('no incident begins, and the solution does not count as seen', async () => {
+    const { tab, fake } = fakeIncidents()
+    const { app, incidents, project, prepare, records } = await tab()
+    const noted = vi.spyOn(app.progress.getState(), 'noteSolutionUsed')
+    const prepared = await prepare()
+    fake.refuses = (_, text) => text !== 'null'
+    expect(() => incidents.begin(project(), prepared)).toThrow('storage for this site is full')
+    expect([records.open(), noted.mock.calls]).toEqual([undefined, []])
+    fake.refuses = () => false
+    expect(incidents.begin(project(), prepared)).toEqual((await tab()).records.open())
   })
 })
 

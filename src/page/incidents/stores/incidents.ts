@@ -2,7 +2,7 @@ import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import type { LessonApp, LessonPorts } from '../../lesson/stores/ports.ts'
 import type { Files, Lesson } from '../../shared/stores/contract.ts'
 import { addStudyDays, toLocalDay } from '../../shared/stores/progress/study-days.ts'
-import { getIncidentDraftId, keepOpenIncident, readOpenIncident } from './kept-incident.ts'
+import { addOpenIncident, getIncidentDraftId, keepOpenIncident, readOpenIncident } from './kept-incident.ts'
 import type { IncidentLab } from './lab.ts'
 import { openIncidentLab, type IncidentStores } from './open-lab.ts'
 import { forgetPrepared, prepareIncident } from './prepare.ts'
@@ -14,7 +14,10 @@ export interface Incidents {
   prepare(project: Project, signal: AbortSignal): Promise<Prepared>
   /** Whether the device can spare the time for an incident that nobody has asked for. */
   mayPrepareAhead(): boolean
-  /** Returns the incident that is now open. That is another one, if another tab has begun it meanwhile. */
+  /**
+   * Returns the incident that is now open. That is another one, if another tab has begun it meanwhile. [IP9] Throws with
+   * a message for the learner if it cannot be stored.
+   */
   begin(project: Project, prepared: Prepared): OpenIncident
   open(incident: OpenIncident): Promise<IncidentStores>
   /** Ends an open incident without a mark. */
@@ -32,6 +35,9 @@ export interface IncidentApp extends LessonApp {
 
 type Ports = LessonPorts & { openLab(lesson: Lesson, files: Files): Promise<IncidentLab> }
 
+const NOT_BEGUN =
+  'The browser’s storage for this site is full or blocked, so the incident has not begun. Make room, and then take the call.'
+
 export function createIncidents(app: IncidentApp, ports: Ports): Incidents {
   const { activity } = ports
   /** If a draft cannot be removed, it only takes room. */
@@ -48,7 +54,6 @@ export function createIncidents(app: IncidentApp, ports: Ports): Incidents {
     begin({ lesson, files, isModel, usesSolution }, prepared) {
       const begun = readOpenIncident(activity)
       if (begun) return begun
-      if (usesSolution) void app.progress.getState().noteSolutionUsed(lesson.id)
       const open: OpenIncident = {
         ...prepared,
         id: ports.newId(),
@@ -61,8 +66,10 @@ export function createIncidents(app: IncidentApp, ports: Ports): Incidents {
         tests: prepared.incident.template,
         hints: 0,
       }
+      // The prepared incident makes room, and the caller still has it.
       forgetPrepared(ports)
-      keepOpenIncident(activity, open)
+      if (!addOpenIncident(activity, open)) throw new Error(NOT_BEGUN)
+      if (usesSolution) void app.progress.getState().noteSolutionUsed(lesson.id)
       addStudyDays(activity, [toLocalDay(open.began)])
       return open
     },

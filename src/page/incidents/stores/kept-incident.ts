@@ -7,6 +7,9 @@ const NAME = 'open-incident'
 export const readOpenIncident = (storage: ActivityStorage): OpenIncident | undefined =>
   openIncidentSchema.safeParse(storage.read(NAME)).data
 
+/** [IP9] Returns false, and stores nothing, if the browser has no room. */
+export const addOpenIncident = (storage: ActivityStorage, open: OpenIncident): boolean => storage.write(NAME, open)
+
 /** Returns false if it has to wait for room in the browser. */
 export const keepOpenIncident = (storage: ActivityStorage, open: OpenIncident | null): boolean =>
   storage.write(NAME, open, true)

@@ -22,14 +22,32 @@ export const readPostMortems = (storage: ActivityStorage): PostMortem[] =>
 
 /** Adds a post-mortem to the log, or replaces it there. Returns false if it has to wait for room in the browser. */
 export function keepPostMortem(storage: ActivityStorage, postMortem: PostMortem): boolean {
-  const others = readLog(storage).filter(({ id }) => id !== postMortem.id)
   const isStored = [
     storage.write(nameOf(postMortem.id), postMortem, true),
-    storage.write(LOG, [logEntrySchema.parse(postMortem), ...others], true),
+    storage.write(LOG, logWith(storage, postMortem), true),
   ].every(Boolean)
+  dropOldReplay(storage)
+  return isStored
+}
+
+/** [IP9] Adds a new post-mortem to the log. Returns false, and stores nothing, if the browser has no room. */
+export function addPostMortem(storage: ActivityStorage, postMortem: PostMortem): boolean {
+  const name = nameOf(postMortem.id)
+  if (!storage.write(name, postMortem)) return false
+  const isLogged = storage.write(LOG, logWith(storage, postMortem))
+  if (isLogged) dropOldReplay(storage)
+  else storage.write(name, null)
+  return isLogged
+}
+
+const logWith = (storage: ActivityStorage, postMortem: PostMortem): LogEntry[] => [
+  logEntrySchema.parse(postMortem),
+  ...readLog(storage).filter(({ id }) => id !== postMortem.id),
+]
+
+function dropOldReplay(storage: ActivityStorage): void {
   const old = readPostMortem(storage, readLog(storage)[REPLAYS]?.id ?? '')
   if (old?.replay) storage.write(nameOf(old.id), { ...old, replay: '' })
-  return isStored
 }
 
 /** [IP8] Undefined before the first incident is closed. */

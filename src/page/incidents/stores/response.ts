@@ -9,7 +9,7 @@ import type { WorkspaceStore } from '../../lab/stores/workspace.ts'
 import type { TestRun } from '../../practice/defence/stores/lab.ts'
 import { keepOpenIncident, readOpenIncident } from './kept-incident.ts'
 import type { IncidentLab } from './lab.ts'
-import { keepPostMortem } from './log.ts'
+import { addPostMortem } from './log.ts'
 import { draftPostMortem, ownTests } from './post-mortem.ts'
 import { toOutcome, type OpenIncident, type PostMortem } from './schemas.ts'
 
@@ -62,6 +62,9 @@ interface Inputs {
 }
 
 const NOT_STORED = 'The browser cannot store this incident, so you may lose it if this tab closes.'
+const NOT_CLOSED =
+  'The browser’s storage for this site is full or blocked, so the post-mortem cannot be stored and the incident is still open. Make room, and then close it.'
+const NO_REPLAY = 'The browser had no room for the replay, so the post-mortem does not link to it.'
 const ENDED_ELSEWHERE = 'This incident was ended in another tab.'
 
 /** [IP2] What the learner does about an incident. Every deployment meets the same customers, and the same trigger. */
@@ -157,10 +160,12 @@ export function createResponse(
     const work = { deployments: deployments.map((_, i) => filesOf(i)), accused, tests: ownTests(open), hints }
     const [marks, link] = [await lab.mark(incident, work), await linkTo(ofRelease)]
     if (isDisposed || !canAct() || !isStillOpen()) return
-    const postMortem = draftPostMortem(lab, open, { marks, ended: now(), replay: link })
-    // The open incident makes room for its post-mortem.
+    const whole = draftPostMortem(lab, open, { marks, ended: now(), replay: link })
+    // [IP9] Until a post-mortem is stored, the open incident is the only copy of the learner's work.
+    const postMortem = [whole, { ...whole, replay: '' }].find((one) => addPostMortem(activity, one))
+    if (postMortem === undefined) return store.setState({ notice: NOT_CLOSED })
     keepOpenIncident(activity, null)
-    store.setState({ postMortem, ...(!keepPostMortem(activity, postMortem) && { notice: NOT_STORED }) })
+    store.setState({ postMortem, notice: postMortem === whole ? '' : NO_REPLAY })
   }
 
   const act = async (busy: ResponseState['busy'], work: () => Promise<void>): Promise<void> =>
