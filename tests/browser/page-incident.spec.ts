@@ -8,7 +8,7 @@ import type { OpenIncident } from '../../src/page/incidents/stores/schemas.ts'
 import { violations } from './axe.ts'
 import { fixSeed } from './fix-seed.ts'
 import { look } from './look.ts'
-import { editorReady, LAPTOP, openLesson, PHONE, replaceFile } from './page.ts'
+import { editorReady, LAPTOP, openLesson, openPanel, PHONE, replaceFile } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const PROJECT = '02-one-to-many/20-project-2'
@@ -36,6 +36,17 @@ async function lookAtLab(page: Page, name: string): Promise<void> {
   }
 }
 
+/** Opens the events of the whole replay, with only those of faults. */
+async function listFaultEvents(page: Page) {
+  await expect(page.getByRole('button', { name: /^Continue/ })).toBeVisible(LONG)
+  await openPanel(page, 'Events')
+  const others = page
+    .getByRole('group', { name: 'Kinds of events' })
+    .getByRole('button', { name: /^(?!Faults)/, pressed: true })
+  while ((await others.count()) > 0) await others.first().click()
+  return page.getByRole('listbox', { name: 'Events' }).getByRole('option', { selected: false })
+}
+
 async function restorePass(page: Page): Promise<void> {
   const { lesson } = await loadLesson(path.join(ROOT, 'lessons', PROJECT))
   const work = { edits: lesson.solution, version: '', sandbox: '', checks: [] }
@@ -55,7 +66,9 @@ async function restorePass(page: Page): Promise<void> {
   await expect(page.getByText(/Loaded the results of 1 lesson/)).toBeVisible()
 }
 
-test('[IP1] [IP5] a whole incident in Project 2, from the complaint to the post-mortem', async ({ page }) => {
+test('[IP1] [IP5] [IP9] [IP10] a whole incident in Project 2, from the complaint to the post-mortem', async ({
+  page,
+}) => {
   await fixSeed(page)
   await restorePass(page)
 
@@ -77,7 +90,7 @@ test('[IP1] [IP5] a whole incident in Project 2, from the complaint to the post-
     await button(page, 'Take the call').click()
     await button(page, 'Show this request').click(LONG)
   })
-  const { incident, files } = await readIncident(page)
+  const { incident, files, commands } = await readIncident(page)
   const { cause, changes, symptom } = incident
   const pane = page.getByRole('region', { name: 'Incident', exact: true })
 
@@ -86,6 +99,8 @@ test('[IP1] [IP5] a whole incident in Project 2, from the complaint to the post-
     await expect(pane).not.toContainText(cause.name)
     await expect(page.getByRole('treeitem', { selected: true, level: 1 })).toBeInViewport()
     await lookAtLab(page, '2-complaint')
+    expect.soft(commands.map(({ command }) => command.type)).toContain('arm')
+    await expect.soft(await listFaultEvents(page)).toHaveCount(0)
     await button(page, 'Roll back the release').click()
     await expect(versions(page)).toHaveText([/Release \d+ of \d+ customers hurt/, /Rollback All \d+ customers/], LONG)
   })

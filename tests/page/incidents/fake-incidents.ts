@@ -1,3 +1,4 @@
+import type { TimedCommand } from '../../../src/contract/commands.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import type { Incident, IncidentWork, Shift } from '../../../src/contract/incident.ts'
 import type { Lesson, LessonCard } from '../../../src/contract/lesson.ts'
@@ -29,6 +30,11 @@ const change = (title: string, start: number, line: string) => ({
   file: FILE,
   patches: [{ file: FILE, start, end: start + 1, lines: [line] }],
 })
+export const TRIGGER = {
+  t: 1,
+  step: 1,
+  command: { type: 'arm', id: 'trigger', spec: { type: 'down' }, scope: { to: 'bank' } },
+} satisfies TimedCommand
 const symptom = {
   kind: 'complaint',
   subject: 'Sold twice',
@@ -57,7 +63,8 @@ const incidentOf = (id: string): Incident => ({
 function shiftOf(files: Files): Shift {
   const isHealthy = (files[FILE] as string).includes('lock()')
   return {
-    ...{ problem: '', isHealthy, broken: [], symptom: isHealthy ? null : symptom, log: [], hash: '', commands: [] },
+    ...{ problem: '', isHealthy, broken: [], symptom: isHealthy ? null : symptom, log: [], hash: '' },
+    commands: [TRIGGER],
     customers: [false, !isHealthy].map((isHurt, i) => ({ t: i + 1, seq: i + 1, request: 'POST /', id: '', isHurt })),
     times: { opened: 0, triggered: 1, cleared: 2, closed: 3, ended: 4 },
   }

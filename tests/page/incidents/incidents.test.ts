@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
+import { readLink } from '../../../src/contract/link-encoding.ts'
 import { LOG } from '../../../src/page/incidents/stores/invitation.ts'
 import { countIncidents, keepPostMortem, readPostMortems } from '../../../src/page/incidents/stores/log.ts'
 import { writePostMortemFiles } from '../../../src/page/incidents/stores/markdown.ts'
@@ -11,7 +12,7 @@ import type { LessonProgress } from '../../../src/page/shared/stores/ports.ts'
 import type { PathName } from '../../../src/page/shared/stores/settings.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import { fakeBrowser, settle } from '../fakes.ts'
-import { card, fakeIncidents, FILE, milestone, OWN, passOf, RELEASED, REPAIRED } from './fake-incidents.ts'
+import { card, fakeIncidents, FILE, milestone, OWN, passOf, RELEASED, REPAIRED, TRIGGER } from './fake-incidents.ts'
 
 async function onCall() {
   const world = fakeIncidents()
@@ -46,6 +47,22 @@ describe('[IP1] an incident in the lab', () => {
     expect([...browser.drafts.stored.keys()]).toEqual([])
     expect([...browser.progress.values()]).toMatchObject([passOf(OWN)])
   })
+})
+
+it('[IP10] the panels get the trigger only once the incident is closed, but a link always has it', async () => {
+  const { state, stores, runtime, edit } = await onCall()
+  const replayed = () => {
+    runtime.last().emit({ kind: 'command', process: '', ...TRIGGER })
+    return stores.run.getState().events.map(({ kind }) => kind)
+  }
+  expect(replayed()).toEqual(['note'])
+  expect(readLink((await stores.share()).replace('/run/', '')).commands).toEqual([TRIGGER])
+  edit(REPAIRED)
+  await state().deploy()
+  expect(replayed()).toEqual(['note'])
+  await state().close()
+  await state().show(RELEASE)
+  expect(replayed()).toEqual(['command'])
 })
 
 describe('[IP2] the response', () => {

@@ -8,9 +8,10 @@ import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
 import { createUi } from '../../lab/stores/ui.ts'
 import { createLessonStores } from '../../lesson/stores/create-stores.ts'
 import type { LessonPorts } from '../../lesson/stores/ports.ts'
-import type { Lesson, RunLink } from '../../shared/stores/contract.ts'
+import type { Lesson, RunLink, SandboxRuntime } from '../../shared/stores/contract.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
 import { buildSharePath, writeSharePath } from '../../workbench/share/stores/share-link.ts'
+import { createConcealer, revealTrigger } from './conceal-trigger.ts'
 import { getIncidentDraftId } from './kept-incident.ts'
 import type { IncidentLab } from './lab.ts'
 import { createResponse, RELEASE, type Playback, type ResponseStore } from './response.ts'
@@ -50,10 +51,16 @@ export async function openIncidentLab(
   const { workspace, autosave } = openWork({ ...lesson, id: draftId }, await loadDraft(draftId, ports), ports)
   const { seed, epoch, machinesDiffer } = lab.run
   const replay: Replay = { files: lesson.start, epoch, machinesDiffer, commands: [], until: 0 }
+  // [IP10] Whatever shows the run reads its log, and so learns nothing of the trigger while the incident is open.
+  const start: SandboxRuntime['start'] = (request, listener, world) => {
+    if (response.store.getState().postMortem !== null) return ports.runtime.start(request, listener, world)
+    const conceal = createConcealer(request.commands)
+    return ports.runtime.start(request, { ...listener, events: (all) => listener.events(all.map(conceal)) }, world)
+  }
   // Edits reach the lab only with a deployment, and no deployment changes what it consists of.
   const run = createRun(
     { lessonId: open.lessonId, seed, files: () => replay.files, starterLab: lab.run.lab, replay },
-    { ...ports, readLab: () => ({ lab: lab.run.lab, problems: [] }) },
+    { ...ports, runtime: { ...ports.runtime, start }, readLab: () => ({ lab: lab.run.lab, problems: [] }) },
   )
   const checks = createChecks({ lesson, files: () => replay.files, checks: () => ({}), onVerdict: () => {} }, ports)
   const ui = createUi()
@@ -91,7 +98,12 @@ export async function openIncidentLab(
     response: response.store,
     published: lab.lesson,
     project: () => ports.projectOf(lab.lesson, { ...workspace.getState().files }),
-    share: (options) => buildSharePath(lab.lesson, run.store.getState(), ui.getState(), ports, options, published()),
+    revealLog: revealTrigger,
+    share(options) {
+      const state = run.store.getState()
+      const whole = { ...state, events: revealTrigger(state.events) }
+      return buildSharePath(lab.lesson, whole, ui.getState(), ports, options, published())
+    },
   })
 }
 

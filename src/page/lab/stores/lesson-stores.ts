@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
-import type { FileContent, Files, LeftOut, Lesson, RunLink } from '../../shared/stores/contract.ts'
+import type { FileContent, Files, LabEvent, LeftOut, Lesson, RunLink } from '../../shared/stores/contract.ts'
 import type { Autosave } from './saving/autosave.ts'
 import type { ReplayStatus } from './replay.ts'
 import type { RunStore } from './run/state.ts'
@@ -40,6 +40,8 @@ export interface LessonStores {
   project(): Promise<Files>
   /** The files that the lab gets, where they are not simply those of the workspace. */
   labFiles?(): Files
+  /** Where the run's log conceals something from the learner: returns its events as the lab has logged them. */
+  revealLog?(events: readonly LabEvent[]): readonly LabEvent[]
   /** Takes the place of downloading the project. */
   download?(): void
   /** Returns the path of a link to the moment in view. Rejects with an error that has a `help`. */

@@ -45,8 +45,9 @@ export function EventsPanel() {
     moment.events.length,
     key,
     (event) =>
-      event.seq === selected ||
-      (groups.includes(getEventGroup(event.kind)) && (process === '' || event.process === process)),
+      !isBlank(event) &&
+      (event.seq === selected ||
+        (groups.includes(getEventGroup(event.kind)) && (process === '' || event.process === process))),
   )
   const processes = names.current(moment.events)
   const at = selected === null ? -1 : indexOfSeq(shown, selected)
@@ -119,6 +120,9 @@ export function EventsPanel() {
     </div>
   )
 }
+
+/** [IP10] A note without a text only holds the place of an event that is concealed. */
+const isBlank = (event: LabEvent): boolean => event.kind === 'note' && event.text === ''
 
 /** Returns the index of the last of these events among the first `count` of the log. */
 const lastOf = (events: readonly LabEvent[], count: number) =>

@@ -93,10 +93,11 @@ export function openDebugSession(
   async function record(base: RunRequest, first: LabEvent): Promise<void> {
     const window = windowAround(events, seq, end)
     const replayed = events.slice(0, window.events)
+    const logged = stores.revealLog?.(replayed) ?? replayed
     request = {
       ...window,
-      run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: extractCommands(replayed) },
-      hash: await (await ports.links!()).hashLog(replayed, replayed.length),
+      run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: extractCommands(logged) },
+      hash: await (await ports.links!()).hashLog(logged, logged.length),
       hidden:
         stores.kind === 'sitting'
           ? Object.keys(base.files).filter((path) => !(path in lesson.start || path in files))
