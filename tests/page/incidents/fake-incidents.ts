@@ -6,6 +6,7 @@ import { createIncidents } from '../../../src/page/incidents/stores/incidents.ts
 import type { IncidentLab } from '../../../src/page/incidents/stores/lab.ts'
 import { findProject } from '../../../src/page/incidents/stores/projects.ts'
 import { createRecords } from '../../../src/page/incidents/stores/records.ts'
+import type { RunLinks } from '../../../src/page/lab/stores/ports.ts'
 import { buildGradedRun } from '../../../src/page/lab/stores/run/request.ts'
 import type { LessonProgress } from '../../../src/page/shared/stores/ports.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
@@ -73,8 +74,13 @@ function shiftOf(files: Files): Shift {
 /** A browser whose lab hides the same mistake in every project. */
 export function fakeIncidents() {
   const browser = fakeBrowser()
-  const seen = { draws: [] as string[][], marked: [] as IncidentWork[] }
-  const fake = { findsOne: true, playing: async () => {}, refuses: (_name: string, _text: string) => false }
+  const seen = { labs: 0, draws: [] as string[][], marked: [] as IncidentWork[] }
+  const fake = {
+    findsOne: true,
+    playing: async () => {},
+    links: {} as Partial<RunLinks>,
+    refuses: (_name: string, _text: string) => false,
+  }
   const store = browser.sittings.set.bind(browser.sittings)
   browser.sittings.set = (name, text) => (fake.refuses(name, text) ? null! : store(name, text))
   const openLab = async (lesson: Lesson, files: Files): Promise<IncidentLab> => ({
@@ -113,7 +119,14 @@ export function fakeIncidents() {
     const app = createStores({ cards: [card], loadLesson: async () => milestone }, ports)
     await app.progress.getState().load()
     await app.progress.getState().merge(passes)
-    const incidents = createIncidents(app, { ...ports, openLab })
+    const incidents = createIncidents(app, {
+      ...ports,
+      links: async () => ({ ...(await ports.links()), ...fake.links }),
+      openLab(lesson, files) {
+        seen.labs++
+        return openLab(lesson, files)
+      },
+    })
     const records = app.storeOf(createRecords)
     const project = () => findProject(milestone, app.progress.getState().byLesson[milestone.id])!
     const prepare = () => incidents.prepare(project(), new AbortController().signal)

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
-import { readLink } from '../../../src/contract/link-encoding.ts'
+import { LinkError, readLink } from '../../../src/contract/link-encoding.ts'
 import { LOG } from '../../../src/page/incidents/stores/invitation.ts'
 import { countIncidents, keepPostMortem, readPostMortems } from '../../../src/page/incidents/stores/log.ts'
 import { writePostMortemFiles } from '../../../src/page/incidents/stores/markdown.ts'
@@ -253,6 +253,13 @@ describe('[IP4] the next incident', () => {
     expect(seen.draws).toHaveLength(2)
   })
 
+  it('needs no lab once it is stored', async () => {
+    const { tab, seen } = fakeIncidents()
+    await (await tab(passOf(OWN))).prepare()
+    await (await tab()).prepare()
+    expect(seen.labs).toBe(1)
+  })
+
   it('avoids the causes that the learner has met', async () => {
     const { prepare, seen } = await closed()
     expect([(await prepare()).incident.id, seen.draws[1]]).toEqual(['mistake-2', ['mistake-1', 'lost-lock']])
@@ -292,6 +299,16 @@ describe('[IP5] a post-mortem', () => {
     expect(text).toContain('[Replay the incident](https://site/#/run/')
     expect(text).not.toContain('What will prevent')
     expect(chart).toMatch(/Release: 1 of 2 customers hurt.*Rollback: All 2 .*Repair 1: All 2 /s)
+  })
+
+  it('has no replay if that is too long for a link, but waits for one after any other failure', async () => {
+    const { state, fake } = await onCall()
+    const writeLink = vi.fn().mockThrowOnce(new Error('No network.')).mockThrowOnce(new LinkError('Too long.', ''))
+    fake.links = { writeLink }
+    await state().close()
+    expect(state()).toMatchObject({ postMortem: null, notice: expect.stringContaining('No network.') })
+    await state().close()
+    expect(state()).toMatchObject({ postMortem: { replay: '' }, notice: '' })
   })
 
   it('keeps its replay while it is among the latest 25', async () => {

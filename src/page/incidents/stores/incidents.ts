@@ -1,9 +1,8 @@
 import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 import type { LessonApp, LessonPorts } from '../../lesson/stores/ports.ts'
-import type { Files, Lesson } from '../../shared/stores/contract.ts'
 import { addStudyDays, toLocalDay } from '../../shared/stores/progress/study-days.ts'
 import { addOpenIncident, getIncidentDraftId, keepOpenIncident, readOpenIncident } from './kept-incident.ts'
-import type { IncidentLab } from './lab.ts'
+import type { LabOpener } from './lab.ts'
 import { openIncidentLab, type IncidentStores } from './open-lab.ts'
 import { forgetPrepared, prepareIncident } from './prepare.ts'
 import type { Project } from './projects.ts'
@@ -33,12 +32,10 @@ export interface IncidentApp extends LessonApp {
   openLab<Stores extends LessonStores>(open: () => Promise<Stores>): Promise<Stores>
 }
 
-type Ports = LessonPorts & { openLab(lesson: Lesson, files: Files): Promise<IncidentLab> }
-
 const NOT_BEGUN =
   'The browser’s storage for this site is full or blocked, so the incident has not begun. Make room, and then take the call.'
 
-export function createIncidents(app: IncidentApp, ports: Ports): Incidents {
+export function createIncidents(app: IncidentApp, ports: LessonPorts & LabOpener): Incidents {
   const { activity } = ports
   /** If a draft cannot be removed, it only takes room. */
   const removeDraft = (incident: OpenIncident): void => {
@@ -46,7 +43,7 @@ export function createIncidents(app: IncidentApp, ports: Ports): Incidents {
     ports.drafts.remove(getIncidentDraftId(incident)).catch(() => {})
   }
   return {
-    prepare: async ({ lesson, files }, signal) => prepareIncident(await ports.openLab(lesson, files), ports, signal),
+    prepare: (project, signal) => prepareIncident(project, ports, signal),
     mayPrepareAhead() {
       const { isHidden, isBatteryLow } = ports.backgroundWork?.getState() ?? {}
       return app.settings.getState().checksAhead && !isHidden && !isBatteryLow

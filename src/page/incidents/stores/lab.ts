@@ -21,3 +21,7 @@ export interface IncidentLab {
   runTests(source: string, files: Files): Promise<TestRun>
   mark(incident: Incident, work: IncidentWork): Promise<MarkPart[]>
 }
+
+export interface LabOpener {
+  openLab(lesson: Lesson, files: Files): Promise<IncidentLab>
+}

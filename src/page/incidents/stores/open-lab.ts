@@ -1,4 +1,5 @@
 import { computeFileEdits } from '../../../contract/files.ts'
+import { LinkError } from '../../../contract/link-encoding.ts'
 import { createChecks } from '../../lab/stores/checks.ts'
 import { followRuns } from '../../lab/stores/follow-runs.ts'
 import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
@@ -74,8 +75,7 @@ export async function openIncidentLab(
         Object.assign(replay, playback)
         return run.store.getState().start()
       },
-      // A link that is too long to write costs the post-mortem only its replay.
-      linkTo: (playback) => linkToShift(lab, playback, ports).catch(() => ''),
+      linkTo: (playback) => linkToShift(lab, playback, ports),
     },
     ports,
   )
@@ -107,6 +107,7 @@ export async function openIncidentLab(
   })
 }
 
+/** A shift that does not fit in a link costs the post-mortem only its replay. */
 async function linkToShift({ lesson, run }: IncidentLab, playback: Playback, ports: LessonPorts): Promise<string> {
   const { files, commands, until } = playback
   const { computeFilesDigest, sandbox } = await ports.links()
@@ -120,5 +121,10 @@ async function linkToShift({ lesson, run }: IncidentLab, playback: Playback, por
     commands,
     until,
   }
-  return writeSharePath(link, { published: [lesson, commands], events: [] }, ports)
+  try {
+    return await writeSharePath(link, { published: [lesson, commands], events: [] }, ports)
+  } catch (error) {
+    if (error instanceof LinkError) return ''
+    throw error
+  }
 }

@@ -1,10 +1,12 @@
 import * as z from 'zod/mini'
+import { gradedFiles } from '../../../contract/learner-files.ts'
 import type { LabPorts } from '../../lab/stores/ports.ts'
-import type { IncidentLab } from './lab.ts'
+import type { LabOpener } from './lab.ts'
 import { readLog } from './log.ts'
+import type { Project } from './projects.ts'
 import { preparedSchema, toOutcome, type Prepared } from './schemas.ts'
 
-type Ports = Pick<LabPorts, 'activity' | 'links' | 'newId'>
+type Ports = Pick<LabPorts, 'activity' | 'links' | 'newId'> & LabOpener
 
 const NAME = 'next-incident'
 /** So many of the latest causes are tried last. */
@@ -18,12 +20,17 @@ const NONE_FOUND =
  * [IP4] Returns the next incident of a project. It is stored until the learner begins it, so the page can call this
  * ahead of time. Rejects with a message for the learner.
  */
-export async function prepareIncident(lab: IncidentLab, ports: Ports, signal: AbortSignal): Promise<Prepared> {
+export async function prepareIncident(
+  { lesson, files }: Project,
+  ports: Ports,
+  signal: AbortSignal,
+): Promise<Prepared> {
   const { computeFilesDigest, sandbox } = await ports.links()
   // A proof holds only for these files, these customers and these libraries.
-  const digest = computeFilesDigest({ ...lab.run.files, ...lab.lesson.checks, '': sandbox })
+  const digest = computeFilesDigest({ ...gradedFiles(lesson, files).files, ...lesson.checks, '': sandbox })
   const stored = storedSchema.safeParse(ports.activity.read(NAME)).data
   if (stored?.digest === digest) return stored.prepared
+  const lab = await ports.openLab(lesson, files)
   const met = readLog(ports.activity).map(({ cause }) => cause)
   const avoid = [...met.map(({ id }) => id), ...met.slice(0, RECENT).map(({ kind }) => kind)]
   const incident = await lab.draw({ seed: ports.newId(), avoid }, signal)

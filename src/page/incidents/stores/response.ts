@@ -57,7 +57,7 @@ interface Inputs {
   workspace: WorkspaceStore
   /** Plays a shift in the panels. */
   replay(playback: Playback): Promise<void>
-  /** Returns the path of a link that replays it; '' if none can be made. */
+  /** Returns the path of a link that replays it; '' if it does not fit in one. */
   linkTo(playback: Playback): Promise<string>
 }
 
