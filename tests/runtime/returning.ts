@@ -2,6 +2,7 @@ import type { LabEvent } from '../../src/contract/events.ts'
 import type { TravelTarget } from '../../src/contract/runtime.ts'
 import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import { Log } from '../../src/kernel/log.ts'
+import { extractCommands } from '../../src/views/reducers/extract-commands.ts'
 import type { Case } from './conformance.ts'
 import { get, PAIR, runRequest } from './labs.ts'
 import { expect, fresh, Watched } from './watched.ts'
@@ -165,9 +166,7 @@ async function eventful(watched: Watched): Promise<void> {
 
 /** Returns the place of an event in a log. */
 export function placeIn(log: readonly LabEvent[], seq: number, known: number): TravelTarget {
-  const commands = log
-    .slice(0, seq + 1)
-    .flatMap((event) => (event.kind === 'command' ? [{ t: event.t, step: event.step, command: event.command }] : []))
+  const commands = extractCommands(log.slice(0, seq + 1))
   return { t: log[seq]!.t, seq, commands: JSON.parse(JSON.stringify(commands)) as typeof commands, known }
 }
 

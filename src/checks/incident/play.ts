@@ -1,5 +1,6 @@
 import type { Files } from '../../contract/files.ts'
 import type { Fate, Incident, Shift } from '../../contract/incident.ts'
+import { extractCommands } from '../../views/reducers/extract-commands.ts'
 import { findVictims, type Victim } from './harm.ts'
 import { playShift, type IncidentSubject, type Played } from './shift.ts'
 import { chooseVictim, writeSymptom } from './symptom.ts'
@@ -22,9 +23,7 @@ export function assess(
   const victim = chooseVictim(victims, broken)
   const hurt = new Set(victims.map(({ seq }) => seq))
   const customers = visits.map(({ t, seq, request, id }) => ({ t, seq, request, id, isHurt: hurt.has(seq) }))
-  const commands = log.flatMap((event) =>
-    event.kind === 'command' ? { t: event.t, step: event.step, command: event.command } : [],
-  )
+  const commands = extractCommands(log)
   const symptom = victim ? writeSymptom(victim, broken) : null
   return { shift: { problem, isHealthy, broken, customers, symptom, times, log, hash, commands }, victim, listings }
 }

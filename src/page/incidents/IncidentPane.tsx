@@ -1,9 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { Button, InlineCode } from '../design/index.ts'
 import { useUi } from '../lab/index.ts'
-import { Notice } from '../workbench/Notice.tsx'
+import { TaskPane } from '../sittings/TaskPane.tsx'
 import pane from '../workbench/Pane.module.css'
-import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import { CloseBar } from './CloseBar.tsx'
 import { Complaint, TraceButton } from './Complaint.tsx'
 import { CustomerChart } from './CustomerChart.tsx'
@@ -28,18 +27,7 @@ export function IncidentPane() {
   // A phone deploys from the code, and the outcome is here.
   useEffect(() => void (busy === 'deploying' && showSheet('prose')), [busy, showSheet])
   return (
-    <section className={pane.pane} aria-label="Incident" tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'prose' }}>
-      {notice !== '' && (
-        <Notice
-          meaning="degraded"
-          title={notice}
-          actions={
-            <Button size="sm" variant="quiet" onPress={dismiss}>
-              Dismiss
-            </Button>
-          }
-        />
-      )}
+    <TaskPane label="Incident" notice={notice} onDismiss={dismiss}>
       {postMortem ? (
         <Debrief postMortem={postMortem} />
       ) : (
@@ -58,7 +46,7 @@ export function IncidentPane() {
           <CloseBar />
         </>
       )}
-    </section>
+    </TaskPane>
   )
 }
 

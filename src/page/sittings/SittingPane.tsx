@@ -1,7 +1,6 @@
 import { useState } from 'react'
-import { Button, Tabs, type TabItem } from '../design/index.ts'
+import { Tabs, type TabItem } from '../design/index.ts'
 import { Notice } from '../workbench/Notice.tsx'
-import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import { Deployments } from './Deployments.tsx'
 import { HandInBar } from './HandInBar.tsx'
 import { Help } from './Help.tsx'
@@ -9,6 +8,7 @@ import { Mailbox, MailToasts } from './Mailbox.tsx'
 import { ReportForm } from './Report.tsx'
 import { Result } from './Result.tsx'
 import { SittingClock } from './SittingClock.tsx'
+import { TaskPane } from './TaskPane.tsx'
 import { useSitting } from './use-sitting.ts'
 import styles from './scoring/sitting.module.css'
 
@@ -30,21 +30,14 @@ export function SittingPane() {
     ...(hasReport && !result ? [{ id: 'report' as const, title: 'Report', content: <ReportForm /> }] : []),
     { id: 'help', title: 'Help', content: <Help /> },
   ]
-  return (
-    <section className={styles.pane} aria-label="Sitting" tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'prose' }}>
+  const top = (
+    <>
       {!result && <SittingClock />}
       {replaying !== '' && <Notice meaning="degraded" title={replaying} />}
-      {notice !== '' && (
-        <Notice
-          meaning="degraded"
-          title={notice}
-          actions={
-            <Button size="sm" variant="quiet" onPress={dismiss}>
-              Dismiss
-            </Button>
-          }
-        />
-      )}
+    </>
+  )
+  return (
+    <TaskPane label="Sitting" top={top} notice={notice} onDismiss={dismiss}>
       <Tabs<Tab>
         label="Sitting"
         className={styles.tabs!}
@@ -54,6 +47,6 @@ export function SittingPane() {
       />
       <HandInBar />
       <MailToasts />
-    </section>
+    </TaskPane>
   )
 }

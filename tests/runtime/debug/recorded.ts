@@ -6,9 +6,9 @@ import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
 import type { OutsideWorld } from '../../../src/contract/outside-world.ts'
 import { Log } from '../../../src/kernel/log.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { extractCommands } from '../../../src/page/lab/stores/run/past-run.ts'
 import { runRequest } from '../../../src/runtime/run-request.ts'
 import { Timeline } from '../../../src/views/debugger/index.ts'
+import { extractCommands } from '../../../src/views/reducers/extract-commands.ts'
 
 export const at = (seconds: number, command: WorldCommand): TimedCommand => ({ t: seconds * 1e9, step: 0, command })
 

@@ -1,4 +1,3 @@
-import { computeFileEdits } from '../../../contract/files.ts'
 import { LinkError } from '../../../contract/link-encoding.ts'
 import { createChecks } from '../../lab/stores/checks.ts'
 import { followRuns } from '../../lab/stores/follow-runs.ts'
@@ -9,9 +8,9 @@ import { loadDraft, openWork } from '../../lab/stores/saving/autosave.ts'
 import { createUi } from '../../lab/stores/ui.ts'
 import { createLessonStores } from '../../lesson/stores/create-stores.ts'
 import type { LessonPorts } from '../../lesson/stores/ports.ts'
-import type { Lesson, RunLink, SandboxRuntime } from '../../shared/stores/contract.ts'
+import type { Lesson, SandboxRuntime } from '../../shared/stores/contract.ts'
 import type { SettingsStore } from '../../shared/stores/settings.ts'
-import { buildSharePath, writeSharePath } from '../../workbench/share/stores/share-link.ts'
+import { buildSharePath, toRunLink, writeSharePath } from '../../workbench/share/stores/share-link.ts'
 import { createConcealer, revealTrigger } from './conceal-trigger.ts'
 import { getIncidentDraftId } from './kept-incident.ts'
 import type { IncidentLab } from './lab.ts'
@@ -109,20 +108,9 @@ export async function openIncidentLab(
 
 /** A shift that does not fit in a link costs the post-mortem only its replay. */
 async function linkToShift({ lesson, run }: IncidentLab, playback: Playback, ports: LessonPorts): Promise<string> {
-  const { files, commands, until } = playback
-  const { computeFilesDigest, sandbox } = await ports.links()
-  const link: RunLink = {
-    lesson: lesson.id,
-    start: computeFilesDigest(lesson.start),
-    edits: computeFileEdits(lesson.start, files),
-    seed: run.seed,
-    ...(run.machinesDiffer && { machinesDiffer: true }),
-    sandbox,
-    commands,
-    until,
-  }
+  const link = toRunLink(lesson, { ...run, ...playback }, await ports.links())
   try {
-    return await writeSharePath(link, { published: [lesson, commands], events: [] }, ports)
+    return await writeSharePath(link, { published: [lesson, playback.commands], events: [] }, ports)
   } catch (error) {
     if (error instanceof LinkError) return ''
     throw error

@@ -1,11 +1,12 @@
 import type { SourceLine } from '../../../contract/process.ts'
+import { extractCommands } from '../../../views/reducers/extract-commands.ts'
 import { logKey } from './checks.ts'
 import { getFileText, type LabEvent } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'
 import { onChange } from './follow-runs.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import type { Marker } from './problems.ts'
-import { extractCommands, filesAfter } from './run/past-run.ts'
+import { filesAfter } from './run/past-run.ts'
 import { linesOf, trackLine } from './track-lines.ts'
 
 /**

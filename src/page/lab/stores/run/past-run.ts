@@ -1,3 +1,4 @@
+import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
 import type { LabEvent, Ns, RunRequest, TimedCommand } from '../../../shared/stores/contract.ts'
 import { applyEdits, type ProjectFiles } from '../../../shared/stores/files.ts'
 import type { AbandonedRun } from './abandoned-run.ts'
@@ -10,12 +11,6 @@ export interface PastRun {
   /** Runs that the learner left by going back to an earlier moment. */
   left: readonly AbandonedRun[]
 }
-
-/** Every command is an event of the log, with the step and time at which it was applied (SPEC L1). */
-export const extractCommands = (events: readonly LabEvent[]): TimedCommand[] =>
-  events.flatMap((event) =>
-    event.kind === 'command' ? [{ t: event.t, step: event.step, command: event.command }] : [],
-  )
 
 /** Returns null if nothing was done to the run, because a new run would be the same. */
 export function capturePastRun({

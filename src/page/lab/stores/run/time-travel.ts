@@ -1,7 +1,7 @@
 import { countAt } from '../../../../views/reducers/binary-search.ts'
+import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
 import type { LabEvent, Ns, TravelTarget } from '../../../shared/stores/contract.ts'
 import type { AbandonedRun } from './abandoned-run.ts'
-import { extractCommands } from './past-run.ts'
 import type { UiState } from '../ui.ts'
 
 /** An earlier moment in a log. */

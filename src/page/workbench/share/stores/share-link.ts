@@ -1,9 +1,9 @@
 import { listSetUpCommands } from '../../../../contract/set-up-commands.ts'
 import { countAt } from '../../../../views/reducers/binary-search.ts'
+import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
 import { DEFAULT_EPOCH } from '../../../shared/stores/contract.ts'
-import type { LabEvent, Lesson, LinkMoment, RunLink } from '../../../shared/stores/contract.ts'
+import type { LabEvent, Lesson, LinkMoment, RunLink, RunRequest } from '../../../shared/stores/contract.ts'
 import { computeFileEdits } from '../../../shared/stores/files.ts'
-import { extractCommands } from '../../../lab/stores/run/past-run.ts'
 import type { RunLinks, LabPorts } from '../../../lab/stores/ports.ts'
 import type { ShareOptions } from '../../../lab/stores/share-options.ts'
 import { findMomentInView, type ViewSelection, type RunRecording } from '../../../lab/stores/shared-moment.ts'
@@ -60,20 +60,29 @@ export async function buildRunLink(
   const before = listSetUpCommands(began.lab)
   const links = await ports.links()
   return {
-    lesson: lesson.id,
-    start: links.computeFilesDigest(lesson.start),
-    edits: computeFileEdits(lesson.start, began.files),
-    seed: began.seed,
-    ...(began.epoch === DEFAULT_EPOCH ? {} : { epoch: began.epoch }),
-    ...(began.machinesDiffer && { machinesDiffer: true }),
-    sandbox: links.sandbox,
-    commands,
+    ...toRunLink(lesson, { ...began, commands, until }, links),
     ...(before.length > 0 && { before }),
-    until,
     moment: await asMoment(at, events, links),
     ...(hasFailure && { failure: found.failure }),
   }
 }
+
+/** Returns a link that replays a run with these commands, and shows no particular moment. */
+export const toRunLink = (
+  lesson: Lesson,
+  run: Pick<RunRequest, 'files' | 'seed' | 'epoch' | 'machinesDiffer' | 'commands'> & Pick<RunLink, 'until'>,
+  links: RunLinks,
+): RunLink => ({
+  lesson: lesson.id,
+  start: links.computeFilesDigest(lesson.start),
+  edits: computeFileEdits(lesson.start, run.files),
+  seed: run.seed,
+  ...(run.epoch === DEFAULT_EPOCH ? {} : { epoch: run.epoch }),
+  ...(run.machinesDiffer && { machinesDiffer: true }),
+  sandbox: links.sandbox,
+  commands: run.commands,
+  until: run.until,
+})
 
 async function asMoment({ seq, t, kind }: LabEvent, events: readonly LabEvent[], links: RunLinks): Promise<LinkMoment> {
   return { seq, t, kind, hash: await links.hashLog(events, seq + 1) }
