@@ -66,7 +66,7 @@ async function restorePass(page: Page): Promise<void> {
   await expect(page.getByText(/Loaded the results of 1 lesson/)).toBeVisible()
 }
 
-test('[IP1] [IP5] [IP9] [IP10] a whole incident in Project 2, from the complaint to the post-mortem', async ({
+test('[IP1] [IP5] [IP9] [IP10] [U114] a whole incident in Project 2, from the complaint to the post-mortem', async ({
   page,
 }) => {
   await fixSeed(page)
@@ -114,7 +114,12 @@ test('[IP1] [IP5] [IP9] [IP10] a whole incident in Project 2, from the complaint
     await page.keyboard.press('Escape')
     await lookAtLab(page, '4-changes')
     await guilty.getByRole('radio').check()
+    const unfinished = page.getByRole('region', { name: 'Unfinished' }).getByRole('link', { name: /Your incident in/ })
+    await page.goto('./#/progress')
+    await expect(unfinished).toBeVisible()
+    await page.goto('./#/')
     await page.reload()
+    await unfinished.click()
     await expect(pane.getByRole('list', { name: 'Hints' }).getByRole('listitem')).toHaveCount(1)
     await expect(button(page, 'Show this request')).toBeVisible(LONG)
   })

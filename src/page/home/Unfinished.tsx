@@ -9,14 +9,14 @@ const UnfinishedList = lazyPart(() => import('./UnfinishedList.tsx'))
 
 /** [U114] The learner's unfinished work. `besidesNext`: the page already shows the lesson that Continue opens. */
 export function Unfinished({ besidesNext }: { besidesNext: boolean }) {
-  const { lessons, sittings, defences } = useUnfinished((state) => state)
+  const { lessons, sittings, practice } = useUnfinished((state) => state)
   const byLesson = useProgress((progress) => progress.byLesson)
   const next = useNextLesson()
   const others = lessons.filter((id) => !isComplete(byLesson[id]) && !(besidesNext && id === next?.id))
-  if (others.length + sittings.length + defences.length === 0) return null
+  if (others.length + sittings.length + practice.length === 0) return null
   return (
     <Suspense>
-      <UnfinishedList lessons={others} sittings={sittings} defences={defences} />
+      <UnfinishedList lessons={others} sittings={sittings} practice={practice} />
     </Suspense>
   )
 }

@@ -1,15 +1,20 @@
 import { Link } from 'wouter'
 import { countText } from '../../views/reducers/units.ts'
 import { useAppStores, useProgress } from '../shared/hooks.tsx'
-import type { UnfinishedState } from '../course/stores/unfinished.ts'
+import type { UnfinishedPractice, UnfinishedState } from '../course/stores/unfinished.ts'
 import { sittingText } from '../sittings/sitting-text.ts'
 import styles from './UnfinishedList.module.css'
 
 /** Further lessons are folded away, so that they do not push the rest of the page out of sight. */
 const LISTED = 3
 
-export default function UnfinishedList(props: Pick<UnfinishedState, 'lessons' | 'sittings' | 'defences'>) {
-  const { lessons, sittings, defences } = props
+const PRACTICE: Record<UnfinishedPractice['kind'], { path: string; name: string; text: string }> = {
+  defence: { path: '/defend', name: 'Your defence of', text: 'Your answers are saved.' },
+  incident: { path: '/incident', name: 'Your incident in', text: 'You are still on call.' },
+}
+
+export default function UnfinishedList(props: Pick<UnfinishedState, 'lessons' | 'sittings' | 'practice'>) {
+  const { lessons, sittings, practice } = props
   const { cards } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
   const titleOf = (id: string): string => cards.find((card) => card.id === id)!.title
@@ -32,14 +37,11 @@ export default function UnfinishedList(props: Pick<UnfinishedState, 'lessons' | 
             <Row key={href} {...{ href, title, action }} text={sittingText(sitting)} isUrgent={state === 'running'} />
           )
         })}
-        {defences.map((id) => (
-          <Row
-            key={id}
-            href={`/defend/${id}`}
-            title={`Your defence of “${titleOf(id)}”`}
-            text="Your answers are saved."
-          />
-        ))}
+        {practice.map(({ kind, lessonId }) => {
+          const { path, name, text } = PRACTICE[kind]
+          const href = `${path}/${lessonId}`
+          return <Row key={href} href={href} title={`${name} “${titleOf(lessonId)}”`} text={text} />
+        })}
         {lessonRows.slice(0, LISTED)}
       </ul>
       {lessons.length > LISTED && (

@@ -15,13 +15,12 @@ const LISTED = 5
 export function IncidentLog() {
   const records = useAppStores().storeOf(createRecords)
   const [{ log, open }] = useState(() => ({ log: records.log(), open: records.open() }))
-  if (log.length === 0 && open === undefined) return null
+  if (log.length === 0) return null
   return (
     <section aria-labelledby="incident-log">
       <h2 id="incident-log">Your incidents</h2>
       <p>
-        {log.length > 0 &&
-          `You have resolved ${log.filter(({ isResolved }) => isResolved).length} of ${countText(log.length, 'incident')}. `}
+        You have resolved {log.filter(({ isResolved }) => isResolved).length} of {countText(log.length, 'incident')}.{' '}
         <Link href={`/incident/${(open ?? log[0]!).lessonId}`}>
           {open ? 'Continue the open incident' : 'Take another call'}
         </Link>

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
 import { LinkError, readLink } from '../../../src/contract/link-encoding.ts'
+import { unfinishedOf } from '../../../src/page/course/stores/unfinished.ts'
 import { LOG } from '../../../src/page/incidents/stores/invitation.ts'
 import { countIncidents, keepPostMortem, readPostMortems } from '../../../src/page/incidents/stores/log.ts'
 import { writePostMortemFiles } from '../../../src/page/incidents/stores/markdown.ts'
@@ -155,6 +156,17 @@ describe('[IP3] an open incident', () => {
       OWN,
       1,
     ])
+  })
+
+  it('[U114] is unfinished until it is closed', async () => {
+    const { app, state } = await halfDone()
+    const listed = async () => {
+      await unfinishedOf(app).getState().refresh()
+      return unfinishedOf(app).getState().practice
+    }
+    expect(await listed()).toEqual([{ kind: 'incident', lessonId: milestone.id }])
+    await state().close()
+    expect(await listed()).toEqual([])
   })
 
   it('belongs to one tab at a time', async () => {

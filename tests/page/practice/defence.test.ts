@@ -325,12 +325,12 @@ it('[U114] a defence is unfinished from its first challenge until its score is s
   const { app, start } = await world(2).tab(passOf('mine'))
   const listed = async () => {
     await unfinishedOf(app).getState().refresh()
-    return unfinishedOf(app).getState().defences
+    return unfinishedOf(app).getState().practice
   }
   expect(await listed()).toEqual([])
   const state = await start()
   await answerAll(state, APPROVE)
-  expect(await listed()).toEqual([lesson.id])
+  expect(await listed()).toEqual([{ kind: 'defence', lessonId: lesson.id }])
   await answerAll(state, APPROVE)
   expect(await listed()).toEqual([])
 })

@@ -12,8 +12,7 @@ export interface UnfinishedState {
   /** The ids of the lessons that have edits and are not passed, whether or not they were checked. */
   lessons: readonly string[]
   sittings: readonly UnfinishedSitting[]
-  /** The ids of the lessons whose defence has begun and not ended. */
-  defences: readonly string[]
+  practice: readonly UnfinishedPractice[]
   /** Reads everything again, and never rejects. `also` does the same for what a higher area finds due. */
   refresh(this: void, also?: () => Promise<void>): Promise<void>
   /**
@@ -25,7 +24,7 @@ export interface UnfinishedState {
 
 export interface WorkFinder {
   findEditedLessons(): Promise<string[]>
-  findDefences(): string[]
+  findPractice(): UnfinishedPractice[]
   /** Returns a function that says where each of them stands at the moment. */
   findSittings(): Promise<() => UnfinishedSitting[]>
 }
@@ -49,6 +48,12 @@ export type Standing =
 /** A drill, an exam or the incident of the day that has no result yet. */
 export type UnfinishedSitting = Standing & { lessonId: string; isDaily: boolean }
 
+/** A lesson's defence, or an incident in its project, that has begun and not ended. */
+export interface UnfinishedPractice {
+  kind: 'defence' | 'incident'
+  lessonId: string
+}
+
 const [SECOND, MINUTE] = [1000, 60_000]
 
 /** [U114] Whatever the learner has left unfinished, or is due to do. */
@@ -68,8 +73,8 @@ function createUnfinished(app: UnfinishedApp, ports: BasePorts): UnfinishedStore
 
   async function findWork(show: (found: Partial<UnfinishedState>) => boolean): Promise<void> {
     if (!(await hasBeenHere())) return
-    const { findDefences, findEditedLessons, findSittings } = await app.workFinder()
-    show({ lessons: await findEditedLessons(), defences: findDefences(), isLoaded: true })
+    const { findPractice, findEditedLessons, findSittings } = await app.workFinder()
+    show({ lessons: await findEditedLessons(), practice: findPractice(), isLoaded: true })
     const read = await findSittings()
     if (show({ sittings: read() })) readSittings = read
   }
@@ -79,7 +84,7 @@ function createUnfinished(app: UnfinishedApp, ports: BasePorts): UnfinishedStore
     today: toLocalDay(ports.now()),
     lessons: [],
     sittings: [],
-    defences: [],
+    practice: [],
     async refresh(also) {
       const round = ++rounds
       const show = (found: Partial<UnfinishedState>): boolean => {

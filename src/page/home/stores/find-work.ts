@@ -1,8 +1,9 @@
 import type { Lesson, LessonCard } from '../../shared/stores/contract.ts'
+import { readOpenIncident } from '../../incidents/stores/kept-incident.ts'
 import { hasUnfinishedDefence } from '../../practice/defence/stores/saved-defence.ts'
 import { loadDraft } from '../../lab/stores/saving/autosave.ts'
 import { isComplete, type ProgressStore } from '../../shared/stores/progress/progress.ts'
-import type { Standing, UnfinishedSitting, WorkFinder } from '../../course/stores/unfinished.ts'
+import type { Standing, UnfinishedPractice, UnfinishedSitting, WorkFinder } from '../../course/stores/unfinished.ts'
 import type { LatestSitting } from '../../sittings/stores/open.ts'
 import { awaitsResult, KeptSitting, TODAY } from '../../sittings/stores/saved-sitting.ts'
 import type { BasePorts } from '../../shared/stores/ports.ts'
@@ -16,7 +17,7 @@ interface Course {
 
 export const createWorkFinder = (course: Course, ports: BasePorts): WorkFinder => ({
   findEditedLessons: () => findEditedLessons(course, ports),
-  findDefences: () => course.cards.map(({ id }) => id).filter((id) => hasUnfinishedDefence(ports.activity, id)),
+  findPractice: () => findPractice(course, ports),
   findSittings: () => findSittings(course, ports),
 })
 
@@ -26,6 +27,17 @@ async function findEditedLessons({ cards, progress }: Course, ports: BasePorts):
   const ids = cards.filter(({ id, isSitting }) => !isSitting && !isComplete(byLesson[id])).map(({ id }) => id)
   const loaded = await Promise.all(ids.map((id) => loadDraft(id, ports)))
   return ids.filter((_, i) => Object.keys(loaded[i]!.draft?.edits ?? {}).length > 0)
+}
+
+function findPractice({ cards }: Course, { activity, school }: BasePorts): UnfinishedPractice[] {
+  // [IP6] A school has no page for an incident, even if a backup has brought one.
+  const open = school ? undefined : readOpenIncident(activity)
+  const incidents = cards.filter(({ id, hasIncidents }) => hasIncidents && id === open?.lessonId)
+  const defences = cards.filter(({ id }) => hasUnfinishedDefence(activity, id))
+  return [
+    ...incidents.map(({ id }) => ({ kind: 'incident' as const, lessonId: id })),
+    ...defences.map(({ id }) => ({ kind: 'defence' as const, lessonId: id })),
+  ]
 }
 
 /** A school keeps its exams' clocks itself. */
