@@ -36,9 +36,8 @@ async function lookAtLab(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Opens the events of the whole replay, with only those of faults. */
+/** Opens the events, with only those of faults. */
 async function listFaultEvents(page: Page) {
-  await expect(page.getByRole('button', { name: /^Continue/ })).toBeVisible(LONG)
   await openPanel(page, 'Events')
   const others = page
     .getByRole('group', { name: 'Kinds of events' })
@@ -98,6 +97,7 @@ test('[IP1] [IP5] [IP9] [IP10] [U114] a whole incident in Project 2, from the co
     await expect(pane).toContainText(symptom.subject)
     await expect(pane).not.toContainText(cause.name)
     await expect(page.getByRole('treeitem', { selected: true, level: 1 })).toBeInViewport()
+    await expect(page.getByRole('button', { name: /^Continue/ })).toBeVisible(LONG)
     await lookAtLab(page, '2-complaint')
     expect.soft(commands.map(({ command }) => command.type)).toContain('arm')
     await expect.soft(await listFaultEvents(page)).toHaveCount(0)

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
 import { LinkError, readLink } from '../../../src/contract/link-encoding.ts'
+import type { RecordRequest } from '../../../src/contract/recording.ts'
 import { unfinishedOf } from '../../../src/page/course/stores/unfinished.ts'
 import { LOG } from '../../../src/page/incidents/stores/invitation.ts'
 import { countIncidents, keepPostMortem, readPostMortems } from '../../../src/page/incidents/stores/log.ts'
@@ -9,6 +10,7 @@ import { findProject } from '../../../src/page/incidents/stores/projects.ts'
 import { RELEASE } from '../../../src/page/incidents/stores/response.ts'
 import { listDoneSteps } from '../../../src/page/incidents/stores/steps.ts'
 import { createDailyChoice } from '../../../src/page/incidents/today.ts'
+import { openDebugSession } from '../../../src/page/panels/debugger/stores/debug-session.ts'
 import type { LessonProgress } from '../../../src/page/shared/stores/ports.ts'
 import type { PathName } from '../../../src/page/shared/stores/settings.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
@@ -64,6 +66,22 @@ it('[IP10] the panels get the trigger only once the incident is closed, but a li
   await state().close()
   await state().show(RELEASE)
   expect(replayed()).toEqual(['command'])
+})
+
+it('[IP10] the debugger replays an open incident with its trigger', async () => {
+  const { runtime, ports, takeCall } = await fakeIncidents().tab(passOf(OWN))
+  const { promise: recorded, resolve } = Promise.withResolvers<RecordRequest>()
+  runtime.record = async (request) => (resolve(request), null)
+  const { stores } = await takeCall()
+  const injected = { kind: 'command', process: '', ...TRIGGER } as const
+  const printed = { kind: 'stdout', process: 'orders', t: 2, text: 'sold' } as const
+  runtime.last().emit(injected, printed)
+  openDebugSession(stores, { kind: 'run' }, 1)
+  const log = [injected, printed].map((event, seq) => ({ ...event, seq }))
+  expect(await recorded).toMatchObject({
+    run: { commands: [TRIGGER] },
+    hash: await (await ports.links()).hashLog(log, 2),
+  })
 })
 
 describe('[IP2] the response', () => {
