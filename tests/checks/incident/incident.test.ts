@@ -210,13 +210,36 @@ describe('marking', () => {
     expect(await pointsFor(() => ({ deployments: [{ ...own, [FILE]: 'def' }] }))).toEqual([0, 0, 0, 0])
   })
 
+  const revert = (one: Incident, ...before: Files[]) => ({
+    deployments: [...before, without(one, one.cause.change)],
+    accused: one.cause.change,
+  })
+
   it('[IN6] accepts reverting the guilty change, but charges for hints and for guesses', async () => {
-    const revert = (one: Incident, ...before: Files[]) => ({
-      deployments: [...before, without(one, one.cause.change)],
-      accused: one.cause.change,
-    })
     expect(await pointsFor((one) => ({ ...revert(one), hints: 1 }))).toEqual([20, 15, 20, 0])
     expect(await pointsFor((one) => revert(one, without(one, innocent(one))))).toEqual([20, 0, 10, 0])
+  })
+
+  it('[IN6] charges for each hint', async () => {
+    expect(await pointsFor((one) => ({ ...revert(one), hints: 3 }))).toEqual([20, 5, 20, 0])
+  })
+
+  it('[IN6] takes the cost of hints only off the points for the guilty change', async () => {
+    expect(await pointsFor((one) => ({ ...revert(one), accused: null, hints: 2 }))).toEqual([20, 0, 20, 0])
+  })
+
+  it('[IN6] charges for each guess', async () => {
+    const guess = (one: Incident) => without(one, innocent(one))
+    expect(await pointsFor((one) => revert(one, guess(one), guess(one)))).toEqual([20, 0, 0, 0])
+  })
+
+  it('[IN6] gives nothing for a repair that has lost a harmless change', async () => {
+    const work = (one: Incident) => {
+      const kept = one.changes.filter((_, i) => i !== one.cause.change && i !== innocent(one))
+      expect(kept).not.toEqual([])
+      return { deployments: [applyChanges(own, kept)], accused: one.cause.change }
+    }
+    expect(await pointsFor(work)).toEqual([20, 0, 0, 0])
   })
 
   it.each([
@@ -227,9 +250,15 @@ describe('marking', () => {
     expect(await pointsFor(() => ({ tests }))).toEqual([0, 0, 0, 0])
   })
 
+  const mine = (files: Files) => ({ ...files, [FILE]: `${files[FILE] as string}\napp.get("/mine")(lambda: 1)\n` })
+
+  it("[IN7] gives nothing for tests that fail on the learner's own repair", async () => {
+    const tests = `${TEST_OF_KEY}\ndef test_b(lab):\n    assert not lab.get("http://bakery:8001/mine").ok\n`
+    expect(await pointsFor((one) => ({ deployments: [mine(repairOf(one))], tests }))).toEqual([20, 0, 20, 0])
+  })
+
   it("[IN7] gives nothing for a test that only recognises the learner's own deployment", async () => {
     const tests = 'def test_a(lab):\n    assert lab.get("http://bakery:8001/mine").ok\n'
-    const mine = (files: Files) => ({ ...files, [FILE]: `${files[FILE] as string}\napp.get("/mine")(lambda: 1)\n` })
     expect(await pointsFor((one) => ({ deployments: [mine(repairOf(one))], tests }))).toEqual([20, 0, 20, 0])
   })
 })

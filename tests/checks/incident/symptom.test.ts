@@ -1,43 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { assess } from '../../../src/checks/incident/play.ts'
-import type { Played } from '../../../src/checks/incident/shift.ts'
 import { readVisits } from '../../../src/checks/incident/visits.ts'
-import type { LabEvent } from '../../../src/contract/events.ts'
-import { SECOND } from '../../../src/lib/time.ts'
-
-/** A request of a customer or a promise. A service may log a line before it responds. */
-type Exchange = [request: string, status: number, response: object, more?: { sent?: object; logged?: string }]
-
-/** Makes the log of a shift in which a request is sent each second. */
-function shiftOf(customers: Exchange[], reads: Exchange[], message = ''): Played {
-  const events = [...customers, ...reads].flatMap(([request, status, response, { sent, logged } = {}], i) => {
-    const [method, path] = request.split(' ')
-    const [t, id] = [(i + 1) * SECOND, `check-${i}`]
-    const body = sent ? JSON.stringify(sent) : ''
-    return [
-      {
-        kind: 'command',
-        t,
-        command: { type: 'http', request: { id, method, url: `http://api${path}`, headers: [], body } },
-      },
-      { kind: 'stderr', t, text: logged ?? '' },
-      { kind: 'http.response', t, request: id, status, body: { text: JSON.stringify(response) } },
-    ]
-  })
-  const log = events.map((event, seq) => ({ ...event, seq }) as LabEvent)
-  const closed = (customers.length + 1) * SECOND
-  const times = { opened: 0, triggered: 0, cleared: 0, closed, ended: closed }
-  const broken = message ? [{ title: 'A promise', message }] : []
-  return { problem: '', isHealthy: !message, broken, words: '', scarce: [], faults: 0, log, hash: '', times }
-}
-
-const placed = (id: string): Exchange => ['POST /orders', 201, { id }, { sent: { seats: 2 } }]
-const orders = (...all: [id: string, status: string][]): Exchange => [
-  'GET /orders',
-  200,
-  { orders: all.map(([id, status]) => ({ id, status, seats: 2, at: `12:0${id.length}` })) },
-]
-const emails = (...ids: string[]): Exchange => ['GET /emails', 200, { emails: ids.map((order) => ({ order })) }]
+import { emails, orders, placed, shiftOf, type Exchange } from './fake-shift.ts'
 
 const CUSTOMERS = [placed('a-1'), placed('a-2')]
 const PAID = orders(['a-1', 'paid'], ['a-2', 'paid'])
@@ -78,6 +42,47 @@ describe('[IN4] the symptom', () => {
     expect(outcomeOf([...CUSTOMERS, more], [more], 'GET /orders listed three')).toMatchObject({
       id: 'a-3',
       text: expect.stringContaining('more than I asked for. What is order `a-3`?'),
+    })
+  })
+
+  it('tells of a long wait, but not of one that nobody notices', () => {
+    const after = (seconds: number, id: string): Exchange => [
+      'POST /orders',
+      201,
+      { id },
+      { sent: { seats: 2 }, seconds },
+    ]
+    expect(outcomeOf([after(0.5, 'a-1'), after(3, 'a-2')], [], 'POST /orders took 3 s')).toMatchObject({
+      hurt: ['a-2'],
+      text: expect.stringContaining('had to wait for 3 s'),
+    })
+  })
+
+  it('tells of a refusal that the learner’s own code has not made', () => {
+    const refused: Exchange = ['POST /orders', 409, {}, { sent: { seats: 2 } }]
+    expect(outcomeOf([placed('a-1'), refused], [], 'POST /orders got 409')).toMatchObject({
+      kind: 'complaint',
+      text: expect.stringContaining('turned away with error 409'),
+    })
+  })
+
+  it.each([
+    [409, [true]],
+    [503, [false]],
+  ])(
+    'counts an order that the learner’s own code has met with %i as harm only if that was a refusal',
+    (status, hurt) => {
+      const own = readVisits(shiftOf([['POST /orders', status, {}, { sent: { seats: 2 } }]], [])).visits
+      const { customers } = assess(shiftOf([placed('a-1')], [], 'too many seats are sold'), own).shift
+      expect(customers.map(({ isHurt }) => isHurt)).toEqual(hurt)
+    },
+  )
+
+  it('comes from the customer whom the broken promise names, if several are hurt', () => {
+    expect(outcomeOf(CUSTOMERS, [emails()], 'a-2 has no email')).toMatchObject({
+      hurt: ['a-1', 'a-2'],
+      kind: 'complaint',
+      id: 'a-2',
     })
   })
 
