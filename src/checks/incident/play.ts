@@ -1,6 +1,6 @@
+import { extractCommands } from '../../contract/extract-commands.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Fate, Incident, Shift } from '../../contract/incident.ts'
-import { extractCommands } from '../../views/reducers/extract-commands.ts'
 import { findVictims, type Victim } from './harm.ts'
 import { playShift, type IncidentSubject, type Played } from './shift.ts'
 import { chooseVictim, writeSymptom } from './symptom.ts'

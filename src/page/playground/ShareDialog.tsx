@@ -1,7 +1,7 @@
 import { Code, Link2 } from 'lucide-react'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { extractCommands } from '../../contract/extract-commands.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
-import { extractCommands } from '../../views/reducers/extract-commands.ts'
 import { canShare, useLessonStores } from '../lab/index.ts'
 import { tryCopy } from '../shared/clipboard.ts'
 import type { OpenProject } from './stores/types.ts'

@@ -1,5 +1,6 @@
 import type { TimedCommand, WorldCommand } from '../../../src/contract/commands.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
+import { extractCommands } from '../../../src/contract/extract-commands.ts'
 import type { RecordRequest } from '../../../src/contract/recording.ts'
 import type { RunRequest } from '../../../src/contract/run.ts'
 import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
@@ -8,7 +9,6 @@ import { Log } from '../../../src/kernel/log.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { runRequest } from '../../../src/runtime/run-request.ts'
 import { Timeline } from '../../../src/views/debugger/index.ts'
-import { extractCommands } from '../../../src/views/reducers/extract-commands.ts'
 
 export const at = (seconds: number, command: WorldCommand): TimedCommand => ({ t: seconds * 1e9, step: 0, command })
 

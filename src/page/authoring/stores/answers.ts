@@ -1,5 +1,5 @@
+import { extractCommands } from '../../../contract/extract-commands.ts'
 import { computeFileEdits, type FileContent, type Files } from '../../../contract/files.ts'
-import { extractCommands } from '../../../views/reducers/extract-commands.ts'
 import type { RunRecording } from '../../lab/stores/shared-moment.ts'
 
 /**

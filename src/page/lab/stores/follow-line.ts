@@ -1,5 +1,5 @@
+import { extractCommands } from '../../../contract/extract-commands.ts'
 import type { SourceLine } from '../../../contract/process.ts'
-import { extractCommands } from '../../../views/reducers/extract-commands.ts'
 import { logKey } from './checks.ts'
 import { getFileText, type LabEvent } from '../../shared/stores/contract.ts'
 import type { ProjectFiles } from '../../shared/stores/files.ts'

@@ -1,4 +1,4 @@
-import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
+import { extractCommands } from '../../../../contract/extract-commands.ts'
 import type { LabEvent, Ns, RunRequest, TimedCommand } from '../../../shared/stores/contract.ts'
 import { applyEdits, type ProjectFiles } from '../../../shared/stores/files.ts'
 import type { AbandonedRun } from './abandoned-run.ts'

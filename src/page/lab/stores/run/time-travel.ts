@@ -1,5 +1,5 @@
+import { extractCommands } from '../../../../contract/extract-commands.ts'
 import { countAt } from '../../../../views/reducers/binary-search.ts'
-import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
 import type { LabEvent, Ns, TravelTarget } from '../../../shared/stores/contract.ts'
 import type { AbandonedRun } from './abandoned-run.ts'
 import type { UiState } from '../ui.ts'

@@ -1,7 +1,7 @@
 import type { Subject } from '../../../../checks/defence/subject.ts'
+import { extractCommands } from '../../../../contract/extract-commands.ts'
 import type { Action } from '../../../../contract/review.ts'
 import { runTrials } from '../../../../course/review/trial.ts'
-import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
 import type { LabEvent, Lesson, RunLink } from '../../../shared/stores/contract.ts'
 import type { LabPorts } from '../../../lab/stores/ports.ts'
 import { toRunLink } from '../../../workbench/share/stores/share-link.ts'

@@ -1,6 +1,6 @@
+import { extractCommands } from '../../../../contract/extract-commands.ts'
 import { listSetUpCommands } from '../../../../contract/set-up-commands.ts'
 import { countAt } from '../../../../views/reducers/binary-search.ts'
-import { extractCommands } from '../../../../views/reducers/extract-commands.ts'
 import { DEFAULT_EPOCH } from '../../../shared/stores/contract.ts'
 import type { LabEvent, Lesson, LinkMoment, RunLink, RunRequest } from '../../../shared/stores/contract.ts'
 import { computeFileEdits } from '../../../shared/stores/files.ts'

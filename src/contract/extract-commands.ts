@@ -1,5 +1,5 @@
-import type { TimedCommand } from '../../contract/commands.ts'
-import type { LabEvent } from '../../contract/events.ts'
+import type { TimedCommand } from './commands.ts'
+import type { LabEvent } from './events.ts'
 
 /** Every command is an event of the log, with the step and time at which it was applied (SPEC L1). */
 export const extractCommands = (events: readonly LabEvent[]): TimedCommand[] =>
