@@ -60,3 +60,21 @@ test('[K31] a larger computer keeps the compiled interpreter for the next lesson
   ).toBe(true)
   await expect.poll(() => page.workers().length, SLOW).toBe(0)
 })
+
+test('[K31] the page does not keep a lesson that the learner has left', async ({ page }) => {
+  test.slow()
+  await allowPythonHelp(page)
+  await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders')
+  await openFile(page, 'orders/main.py')
+  await typeAtStart(page, '\n')
+  const editor = await page.evaluateHandle(() => new WeakRef(document.querySelector('[data-testid=editor]')!))
+
+  await page.evaluate(() => (location.hash = '#/lesson/01-rest-apis/02-errors'))
+  const isKept = async (): Promise<boolean> => {
+    await page.requestGC()
+    return editor.evaluate((element) => element.deref() !== undefined)
+  }
+  await expect.poll(isKept, SLOW).toBe(false)
+})

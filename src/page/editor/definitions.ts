@@ -28,7 +28,14 @@ export function showDefinitions(editor: monaco.editor.IStandaloneCodeEditor, { s
     editor.focus()
   }
   const canLeave = editor.createContextKey<boolean>('showsLibrary', false)
-  editor.addCommand(monaco.KeyMod.Alt | monaco.KeyCode.LeftArrow, leave, 'showsLibrary')
+  // A key from `editor.addCommand` cannot be removed, and would keep the editor and its whole lesson in memory.
+  const back = editor.addAction({
+    id: 'faultline.leave-library',
+    label: 'Back to Your File',
+    keybindings: [monaco.KeyMod.Alt | monaco.KeyCode.LeftArrow],
+    precondition: 'showsLibrary',
+    run: leave,
+  })
 
   const opener = monaco.editor.registerEditorOpener({
     openCodeEditor(_source, resource, place) {
@@ -55,5 +62,9 @@ export function showDefinitions(editor: monaco.editor.IStandaloneCodeEditor, { s
     editor.revealRangeInCenter(range)
     editor.focus()
   }
-  return { isShown: () => isShown, forget, leave, dispose: () => opener.dispose() }
+  const dispose = () => {
+    back.dispose()
+    opener.dispose()
+  }
+  return { isShown: () => isShown, forget, leave, dispose }
 }
