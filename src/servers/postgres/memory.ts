@@ -1,3 +1,5 @@
+import { writeMemory } from '../../process/memory-image.ts'
+
 /**
  * The memory of a server. All of its processes live in a single WebAssembly memory, so what they share exists once.
  * What a fork copies (the program's variables, the heap until then, and the stack) has the same addresses in each
@@ -46,6 +48,13 @@ const STEP = 4 * PAGE,
   GROWTH = 16
 /** 2 GiB. */
 const MAX_PAGES = 32_768
+/** The initial memory of the program (postgres-program.ts). */
+const FIRST_PAGES = 320
+/** A memory never shrinks, so a larger one than this is not reused. */
+const MAX_REUSED_PAGES = 1024
+
+/** [J11] The memory of the last server that ended. Checks start many servers, whose garbage would pile up. */
+let spare: WeakRef<WebAssembly.Memory> | null = null
 
 /**
  * The program's variables: what lies below is constant. The stack lies between them and the heap.
@@ -73,8 +82,28 @@ export class ServerMemory {
   #top = STACK_END
   #bytes = new Uint8Array(0)
 
-  constructor(pages: number) {
-    this.memory = new WebAssembly.Memory({ initial: pages, maximum: MAX_PAGES })
+  constructor() {
+    const used = spare?.deref()
+    spare = null
+    this.memory = used ?? new WebAssembly.Memory({ initial: FIRST_PAGES, maximum: MAX_PAGES })
+    if (used) this.clear()
+  }
+
+  /** Forgets all processes, and zeroes the memory. */
+  clear(): void {
+    this.#forgetProcesses()
+    writeMemory({ runs: [] }, this.bytes)
+  }
+
+  /** Offers the memory to the next server. No process of this one may run again. */
+  recycle(): void {
+    if (this.bytes.length <= MAX_REUSED_PAGES * PAGE) spare = new WeakRef(this.memory)
+  }
+
+  #forgetProcesses(): void {
+    this.#heaps.clear()
+    this.#aside.clear()
+    this.#running = null
   }
 
   /** A view ends when the memory grows. */
@@ -252,9 +281,7 @@ export class ServerMemory {
   restore(image: MemoryImage): void {
     // The pages of a new memory are empty, and take no room until they are written.
     if (this.#heaps.size > 0) this.#clearBetween(image.parts)
-    this.#heaps.clear()
-    this.#aside.clear()
-    this.#running = null
+    this.#forgetProcesses()
     for (const { at, bytes } of image.parts) this.bytes.set(bytes, at)
     this.#own = image.own
     this.#free = [...image.free]

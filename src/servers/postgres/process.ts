@@ -121,6 +121,7 @@ class PostgresProcess implements Process {
   #log = ''
   /** Whether the log says why the disk is full. Once is enough. */
   #wasFull = false
+  #isStepping = false
 
   constructor(spec: ProcessSpec, read: ReadFile, onWork: () => void) {
     this.#spec = spec
@@ -130,6 +131,7 @@ class PostgresProcess implements Process {
   }
 
   async step(now: Ns, inputs: ProcessInput[], clock?: Clock): Promise<StepResult> {
+    this.#isStepping = true
     this.#now = now
     this.#wall = clock?.wall ?? 0
     this.#outputs = []
@@ -139,6 +141,7 @@ class PostgresProcess implements Process {
     if (this.#server) await this.#tellWaits()
     this.#endConnections()
     this.#print()
+    this.#isStepping = false
     const due = this.#server?.due ?? Infinity
     return {
       outputs: this.#outputs,
@@ -473,6 +476,7 @@ class PostgresProcess implements Process {
 
   /** [J11] A client's backend refers to the server's memory too. */
   #dropServer(): void {
+    if (!this.#isStepping && this.#server?.isIdle) this.#server.memory.recycle()
     this.#server?.abandon()
     this.#server = null
     this.#clients.clear()

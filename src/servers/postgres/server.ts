@@ -48,7 +48,7 @@ const SMALL = {
 /** A PostgreSQL server: a process for each connection, and their shared memory, locks and files. */
 export class PostgresServer implements BackendHost {
   readonly disk: Disk
-  memory = new ServerMemory(FIRST_PAGES)
+  readonly memory = new ServerMemory()
   readonly #program: Program
   #machine: ServerMachine
   readonly #backends = new Map<number, Backend>()
@@ -110,6 +110,7 @@ export class PostgresServer implements BackendHost {
         whole: { memory: this.memory.image(), share },
         files: this.disk.list('/'),
       })
+      this.memory.clear()
     }
     // The first server, too, goes on with the copy: it must not differ from later ones.
     const { postmaster, first, firstPid, nextPid, whole, files } = kept.get(key)!
@@ -119,7 +120,7 @@ export class PostgresServer implements BackendHost {
     this.#postmaster = postmaster
     this.#backends.clear()
     this.#nextPid = firstPid
-    this.memory = new ServerMemory(whole.memory.size)
+    this.memory.growTo(whole.memory)
     this.#first = this.#fork(first, whole)
     this.#nextPid = nextPid
   }
@@ -405,9 +406,6 @@ const MAX_WAL_BYTES = 16 * 1024 * 1024
 
 /** The number that the processes have for their postmaster, which is none of them. */
 const POSTMASTER = 0
-
-/** The initial memory of the program, in pages (postgres-program.ts). */
-const FIRST_PAGES = 320
 
 /** FirstNormalObjectId */
 const FIRST_USER_NUMBER = 16384

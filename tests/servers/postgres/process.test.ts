@@ -1,12 +1,31 @@
+import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { HAS_PGVECTOR } from '../../../src/contract/database-events.ts'
 import type { Process, ProcessInput } from '../../../src/contract/process.ts'
 import { queryMessage, startupMessage } from '../../../src/servers/postgres/frames.ts'
+import { ServerMemory } from '../../../src/servers/postgres/memory.ts'
 import { withPostgres } from '../../../src/servers/postgres/process.ts'
 import { collectGarbage } from '../../collect-garbage.ts'
 import { ask, factory, printed, read, SPEC, started } from './container.ts'
 
 const DATA = [{ target: '/var/lib/postgresql/data', readOnly: false }]
+
+/** An earlier test may have left one. */
+const takeSpareMemory = () => new ServerMemory()
+
+/** Starts a server, and returns the memories that were made meanwhile. A spy would keep them alive. */
+async function startWatchingMemories() {
+  const memories: WeakRef<WebAssembly.Memory>[] = []
+  const { Memory } = WebAssembly
+  WebAssembly.Memory = class extends Memory {
+    constructor(descriptor: WebAssembly.MemoryDescriptor) {
+      super(descriptor)
+      memories.push(new WeakRef(this))
+    }
+  }
+  const { db } = await started({}).finally(() => (WebAssembly.Memory = Memory))
+  return { db, memories }
+}
 
 describe('the image of PostgreSQL', () => {
   it('[J5] does not start without a password', async () => {
@@ -115,16 +134,8 @@ describe('the image of PostgreSQL', () => {
   it.each(['is killed', 'goes back and is killed'])(
     '[J11] leaves no memory behind if it %s while a statement waits',
     async (how) => {
-      const memories: WeakRef<object>[] = []
-      const { Memory } = WebAssembly
-      // A spy would keep its results alive.
-      WebAssembly.Memory = class extends Memory {
-        constructor(descriptor: WebAssembly.MemoryDescriptor) {
-          super(descriptor)
-          memories.push(new WeakRef(this))
-        }
-      }
-      const { db } = await started({}).finally(() => (WebAssembly.Memory = Memory))
+      takeSpareMemory()
+      const { db, memories } = await startWatchingMemories()
       const moment = db.checkpoint()
       await ask(db, 2, 'select pg_sleep(10)')
       expect(db.hasCheckpoint!()).toBe(false)
@@ -139,6 +150,33 @@ describe('the image of PostgreSQL', () => {
       await expect.poll(countLiving, { timeout: 30_000 }).toBe(0)
     },
   )
+
+  it('[J11] passes its memory on to the next server, which finds nothing of it', async () => {
+    const work = async (db: Process): Promise<string[]> => [
+      await ask(db, 2, 'create table notes as select g, md5(g::text) from generate_series(1, 5000) g'),
+      await ask(db, 3, 'select count(*), txid_current(), pg_current_wal_insert_lsn() from notes'),
+    ]
+    takeSpareMemory()
+    const first = await startWatchingMemories()
+    const memory = first.memories[0]!.deref()!
+    const onNew = await work(first.db)
+    first.db.kill()
+    const second = await startWatchingMemories()
+    expect(second.memories).toEqual([])
+    expect(Buffer.from(memory.buffer).includes(createHash('md5').update('5000').digest('hex'))).toBe(false)
+    expect(await work(second.db)).toEqual(onNew)
+    expect(onNew[1]).toContain('5000')
+  })
+
+  it('[J11] keeps its memory if it is killed in the middle of a step', async () => {
+    takeSpareMemory()
+    const { db, memories } = await startWatchingMemories()
+    const memory = memories[0]!.deref()
+    const step = db.step(1, [])
+    db.kill()
+    expect((await startWatchingMemories()).memories.map((one) => one.deref() === memory)).toEqual([false])
+    await step
+  })
 
   it('[J4] a signal ends it in good order', async () => {
     const { db } = await started({})
