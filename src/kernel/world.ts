@@ -168,10 +168,12 @@ export class World {
   step(): void | Promise<void> {
     if (this.#busy) throw new Error('a step is under way: await it before the next')
     this.#replay(Infinity)
+    const { state, request } = this.#k
+    if (state.now >= request.limits.virtualTime && this.log.length >= (request.limits.stoppedAfter ?? Infinity))
+      this.stop()
     if (this.ended) return
     const event = this.#take()
     if (event === null) return
-    const { state, request } = this.#k
     if (event.t > request.limits.virtualTime) {
       state.now = Math.max(state.now, request.limits.virtualTime)
       this.#endOfTime()
@@ -402,9 +404,7 @@ export class World {
   #checkBounds(): void {
     const { state, request } = this.#k
     if (this.ended) return
-    if (state.now >= request.limits.virtualTime && this.log.length >= (request.limits.stoppedAfter ?? Infinity))
-      this.stop()
-    else if (this.log.length >= request.limits.events) {
+    if (this.log.length >= request.limits.events) {
       this.end(
         'events',
         `the run has reached its limit of ${formatThousands(request.limits.events)} events: let less happen in it, or end it earlier`,

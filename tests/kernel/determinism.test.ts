@@ -289,6 +289,22 @@ describe('a world', () => {
     )
   })
 
+  it('[L1] replays a run that was stopped after any step or command, even within an instant', async () => {
+    await fc.assert(
+      fc.property(seeds, session, fc.nat(3), async (seed, plan, steps) => {
+        const live = await booted(setup(seed))
+        await play(live, plan)
+        await live.runUntil(live.now, { steps })
+        const limits = { virtualTime: live.now, stoppedAfter: live.log.length }
+        live.stop()
+        const replay = await booted({ ...setup(seed), commands: live.recorded(), limits })
+        await replay.runUntil(live.now + 1)
+        expect(lines(replay)).toBe(lines(live))
+      }),
+      { numRuns: 40, seed: 8 },
+    )
+  })
+
   it('[L1] numbers its events without gaps, in time that never falls', async () => {
     await fc.assert(
       fc.property(seeds, session, async (seed, plan) => {

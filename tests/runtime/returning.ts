@@ -5,7 +5,7 @@ import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import { Log } from '../../src/kernel/log.ts'
 import type { Case } from './conformance.ts'
 import { get, PAIR, runRequest } from './labs.ts'
-import { expect, fresh, Watched } from './watched.ts'
+import { expect, fresh, replay, Watched } from './watched.ts'
 
 /**
  * The requirements for a runtime that can go back in time. Run by vitest on Node threads and by Playwright in the page.
@@ -43,13 +43,8 @@ export const returning: Case[] = [
         'seq has gaps',
       )
       expect(whole.hash() === summary.hash, 'the hash is that of another log')
-      const again = await Watched.start(
-        runtime,
-        runRequest(PAIR, { runId: fresh(), seed: 7, commands: summary.commands }),
-      )
-      again.run.pace({ mode: 'until', t: summary.virtualNs })
-      await again.until(() => again.clocks.at(-1)?.pace.mode === 'paused')
-      expect((await again.run.stop()).hash === summary.hash, 'a replay from the beginning gives another hash')
+      const again = await replay(runtime, runRequest(PAIR, { seed: 7 }), summary)
+      expect(again === summary.hash, 'a replay from the beginning gives another hash')
     },
   },
   {

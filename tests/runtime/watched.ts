@@ -94,6 +94,15 @@ export class Watched {
   }
 }
 
+/** Replays a stopped run from its beginning, up to the very step after which it was stopped. Returns the hash. */
+export async function replay(runtime: SandboxRuntime, request: RunRequest, stopped: RunSummary): Promise<string> {
+  const limits = { ...request.limits, virtualTime: stopped.virtualNs, stoppedAfter: stopped.events - 1 }
+  const again = await Watched.start(runtime, { ...request, runId: fresh(), commands: stopped.commands, limits })
+  again.run.pace({ mode: 'finish' })
+  await again.until(() => again.summary !== null)
+  return again.summary!.hash
+}
+
 export function expect(condition: unknown, message: string): asserts condition {
   if (!condition) throw new Error(message)
 }

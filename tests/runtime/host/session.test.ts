@@ -8,7 +8,7 @@ import { PortRefused } from '../../../src/runtime/host/ports.ts'
 import { Session } from '../../../src/runtime/host/session.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { runRequest, type LabOptions } from '../labs.ts'
-import { fresh, Watched } from '../watched.ts'
+import { fresh, replay, Watched } from '../watched.ts'
 import { freePort, STREAMS, UPLOADS, web } from './labs.ts'
 
 const runtime = createNodeRuntime()
@@ -205,11 +205,5 @@ it('[H1] a session with live traffic replays: the same log from its commands, wi
   watched.run.pace({ mode: 'paused' })
   await watched.until(() => watched.clocks.at(-1)?.pace.mode === 'paused')
   const first = await watched.run.stop()
-  const again = await Watched.start(runtime, {
-    ...runRequest(files, { runId: fresh(), seed: 5 }),
-    commands: first.commands,
-  })
-  again.run.pace({ mode: 'until', t: first.virtualNs })
-  await again.until(() => again.clocks.at(-1)?.pace.mode === 'paused')
-  expect((await again.run.stop()).hash).toBe(first.hash)
+  expect(await replay(runtime, runRequest(files, { seed: 5 }), first)).toBe(first.hash)
 })

@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import type { DatabaseContents, TableChoice } from '../../../src/contract/table-inspection.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { runRequest } from '../../runtime/labs.ts'
-import { fresh, Watched } from '../../runtime/watched.ts'
+import { fresh, replay, Watched } from '../../runtime/watched.ts'
 
 const ODD = 'a "b"; drop table items; --'
 const FILES = {
@@ -94,11 +94,7 @@ describe('[J43] inspecting a database', () => {
     await ask('commit')
     const traces = 'pg_backend_pid(), random(), pg_current_wal_insert_lsn(), pg_current_xact_id(), now()'
     expect(await ask(`select ${traces}, d.* from pg_stat_database d`, 'shop')).toMatchObject({ error: null })
-    const { hash, commands, virtualNs } = await watched.run.stop()
-
-    const replay = await Watched.start(runtime, { ...runRequest(FILES, { runId: fresh() }), commands })
-    replay.run.pace({ mode: 'until', t: virtualNs })
-    await replay.until(() => replay.clocks.at(-1)?.pace.mode === 'paused')
-    expect((await replay.run.stop()).hash).toBe(hash)
+    const stopped = await watched.run.stop()
+    expect(await replay(runtime, runRequest(FILES), stopped)).toBe(stopped.hash)
   }, 60_000)
 })
