@@ -41,11 +41,23 @@ def test_says_hello(lab):
     assert body == {"hello": "world"}, f"the body was {response.text}, expected a greeting"
 `
 
-const lessonText = (title: string): string => `---
+type Description = Record<'summary' | 'objective', string>
+
+export const TO_WRITE: Description = {
+  summary: 'Say in one sentence what the learner builds.',
+  objective: 'Say what the learner can do afterwards',
+}
+/** A new course can be built at once, so its first lesson has no placeholder. */
+export const OF_EXAMPLE: Description = {
+  summary: 'Add an endpoint that greets the world.',
+  objective: 'Return JSON from a GET endpoint',
+}
+
+const lessonText = (title: string, { summary, objective }: Description): string => `---
 title: ${JSON.stringify(title)}
-summary: Say in one sentence what the learner builds.
+summary: ${summary}
 objectives:
-  - Say what the learner can do afterwards
+  - ${objective}
 minutes: 15
 template: fastapi-service
 open:
@@ -86,8 +98,8 @@ Press **Check**. It tries more than you did.
 `
 
 /** Returns the files of the lesson's folder. */
-export const newLessonFiles = (title: string): Record<string, string> => ({
-  'lesson.md': lessonText(title),
+export const newLessonFiles = (title: string, description = TO_WRITE): Record<string, string> => ({
+  'lesson.md': lessonText(title, description),
   'start/orders/main.py': HEALTH,
   'solution/orders/main.py': hello('{"hello": "world"}'),
   'checks/test_hello.py': CHECKS,

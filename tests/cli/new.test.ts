@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, it } from 'vitest'
+import { listRepositoryFiles } from '../../src/cli/new/repository.ts'
 import { faultline, folder } from './faultline.ts'
 
 let made: ReturnType<typeof folder>[] = []
@@ -45,6 +46,51 @@ it('[G7] a new course can be checked at once, and so can all that is added to it
   expect(readFileSync(path.join(mutant, 'mutant.yaml'), 'utf8')).toBe(
     'fails: [test_says_hello]\nhint: \'The body must be {"hello": "world"}.\'\n',
   )
+})
+
+it('[G7] a new course is a repository, and keeps the files that its folder has', async () => {
+  const dir = empty()
+  writeFileSync(path.join(dir, 'AGENTS.md'), 'Mine.')
+  await faultline(dir, 'new', 'course', '.', 'REST')
+  const read = (name: string) => readFileSync(path.join(dir, name), 'utf8')
+  expect(read('AGENTS.md')).toBe('Mine.')
+  expect(read('.github/workflows/check.yml')).toContain('run: npm run check')
+  const { scripts, devDependencies } = JSON.parse(read('package.json'))
+  expect(scripts.check).toBe('faultline check')
+  expect(readdirSync(path.resolve(dir, devDependencies.faultline.replace(/^file:/, '')))).toContain('sandbox-templates')
+  expect(read('lessons/01-rest/01-hello/lesson.md')).not.toMatch(/Say (in one sentence|what)/)
+})
+
+it.each([
+  ['git+https://git.example/faultline.git#v2', 'git+https://git.example/faultline.git#v2'],
+  ['git+https://me:s3cret@git.example/faultline.git', 'git+https://git.example/faultline.git'],
+  ['git+ssh://git@git.example/faultline.git', 'git+ssh://git@git.example/faultline.git'],
+  ['file:packages/faultline-1.2.0.tgz', 'file:../packages/faultline-1.2.0.tgz'],
+])('[G7] a course depends on the Faultline that was installed from %s', (installed, written) => {
+  const dir = empty()
+  writeFileSync(path.join(dir, 'package.json'), JSON.stringify({ dependencies: { faultline: installed } }))
+  const files = listRepositoryFiles(path.join(dir, 'course'), path.join(dir, 'node_modules', 'faultline'))
+  expect(JSON.parse(String(files['package.json'])).devDependencies).toEqual({ faultline: written })
+})
+
+it('[G7] a lesson can start from a template, or where another ends', { timeout: 180_000 }, async () => {
+  const dir = empty()
+  const run = (...args: string[]) => faultline(dir, ...args)
+  const read = (name: string) => readFileSync(path.join(dir, 'lessons/01-rest', name), 'utf8')
+  await run('new', 'course', '.', 'REST')
+  expect(await run('new', 'lesson', '01-rest', 'Again', '--from', 'hello')).toMatchObject({ code: 0, stderr: '' })
+  expect(read('02-again/start/orders/main.py')).toBe(read('01-hello/solution/orders/main.py'))
+  expect(readdirSync(path.join(dir, 'lessons/01-rest/02-again/start'))).toEqual(['orders'])
+  expect(read('02-again/lesson.md')).toContain('url: http://orders:8001/hello')
+
+  expect(await run('new', 'lesson', '01-rest', 'Pay', '--template', 'fastapi-pair')).toMatchObject({ code: 0 })
+  expect(read('03-pay/lesson.md')).toContain('template: "fastapi-pair"')
+  const checked = await run('check', '--solution', '--jobs', '1')
+  expect(checked, checked.stdout).toMatchObject({ code: 0, stdout: expect.stringContaining('3 lessons') })
+
+  const refused = await run('new', 'lesson', '01-rest', 'Other', '--template', 'flask')
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('`fastapi-kafka`') })
+  expect(readdirSync(path.join(dir, 'lessons/01-rest'))).not.toContain('04-other')
 })
 
 it('[G7] what cannot be begun is told with the way out', async () => {

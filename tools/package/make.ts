@@ -35,6 +35,7 @@ const READ = [
   'sandbox-templates',
   'src/course/certify',
   'src/cli/author/view.ts',
+  'src/cli/new/files',
   'src/publish/autograder/files',
   'deploy',
   'LICENSE',

@@ -4,7 +4,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 import { withRequest } from '../recording/insert-recording.ts'
-import { newLessonFiles } from '../skeleton.ts'
+import { newLessonFiles, TO_WRITE } from '../skeleton.ts'
 import { folderToDraft, prefixPaths } from './draft.ts'
 import { withEntry, withoutKeys } from './edit-text.ts'
 import { pendingMutantYaml, MUTANT_YAML, mutantEdits, applyMutantFiles } from './mutant-files.ts'
@@ -31,21 +31,27 @@ interface Project extends Pick<Lesson, 'title' | 'requests' | 'faults'> {
   files: Files
   /** The file that learners will change. */
   program: string
+  /** What its checks are worth. */
+  points?: number
+  /** The starter gets only the files that differ from the template's. */
+  template?: { name: string; files: Files }
 }
 
 /** [AU4] The project becomes both the starter and the solution. The author then makes them differ. Learners do not get its README. */
-export function projectDraft({ title, files, requests, faults, program }: Project): Files {
-  const { 'README.md': readme, [PACKAGE_LOCK]: _lock, ...start } = selectServiceFiles(files)
+export function projectDraft({ title, files, requests, faults, program, points = 2, template }: Project): Files {
+  const { 'README.md': readme, [PACKAGE_LOCK]: _lock, ...all } = selectServiceFiles(files)
+  const isOwn = ([path, file]: [string, unknown]): boolean => path === program || file !== template?.files[path]
+  const start = Object.fromEntries(Object.entries(all).filter(isOwn))
   const text = `---
 title: ${JSON.stringify(title)}
-summary: Say in one sentence what the learner builds.
+summary: ${TO_WRITE.summary}
 objectives:
-  - Say what the learner can do afterwards
+  - ${TO_WRITE.objective}
 minutes: 20
-open:
+${template ? `template: ${JSON.stringify(template.name)}\n` : ''}open:
   - ${JSON.stringify(program)}
 seeds: [1, 2]
-points: 2
+points: ${points}
 sources:
   - title: FastAPI
     url: https://fastapi.tiangolo.com/

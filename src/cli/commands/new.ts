@@ -11,24 +11,11 @@ import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { builtInParts, loadNamed, openCourse } from '../../node/find-lessons.ts'
 import { addToList, partsText } from '../new/course-list.ts'
-import { courseText, mutantText, newLessonFiles, nextFolderName } from '../../authoring/skeleton.ts'
+import { draftFromLesson, draftFromTemplate } from '../new/lesson-origin.ts'
+import { listRepositoryFiles } from '../new/repository.ts'
+import { courseText, mutantText, newLessonFiles, nextFolderName, OF_EXAMPLE } from '../../authoring/skeleton.ts'
 import { TO_FILL_IN } from '../../authoring/fix-mutant.ts'
 import { printLine } from '../output/print.ts'
-
-const IGNORED = [
-  'node_modules/',
-  'site/',
-  'my-site/',
-  '/*.zip',
-  '/*.tgz',
-  '/*.csv',
-  '/*.xlsx',
-  '/class/',
-  '/downloads/',
-  'results/',
-  '/badges/',
-  '/*/private/',
-]
 
 /**
  * `faultline new course DIR`: makes a course that can be checked and built at once: of the built-in parts in `from`, or
@@ -39,10 +26,8 @@ export async function newCourse(dir: string, title: string, from: string[] = [])
     throw new UsageError(`${dir} already has a lessons/ folder. Choose another folder, so that nothing is overwritten.`)
   const chosen = from.length > 0 ? partsText(builtInParts(from)) : ''
   await writeAll(dir, { 'lessons/course.yaml': courseText(title) + chosen })
-  // Ignores the output of npm and of other commands: sites are large, results name learners, and an issuer's keys are
-  // secret.
-  if (!(await isThere(path.join(dir, '.gitignore'))))
-    await writeAll(dir, { '.gitignore': IGNORED.map((name) => `${name}\n`).join('') })
+  for (const [name, content] of Object.entries(listRepositoryFiles(dir)))
+    if (!(await isThere(path.join(dir, name)))) await writeAll(dir, { [name]: content })
   const there = path.relative('.', dir) === '' ? '' : `in ${dir}: `
   if (chosen !== '') {
     said(
@@ -55,7 +40,7 @@ export async function newCourse(dir: string, title: string, from: string[] = [])
   const part = path.join(dir, 'lessons', nextFolderName(title, []))
   await writePart(part, title)
   const lesson = path.join(part, '01-hello')
-  await writeAll(lesson, newLessonFiles('Say hello'))
+  await writeAll(lesson, newLessonFiles('Say hello', OF_EXAMPLE))
   said(lesson, `${there}npx faultline check`)
   return OK
 }
@@ -72,18 +57,31 @@ export async function newPart(title: string, folder: string): Promise<number> {
   return OK
 }
 
+/** What a new lesson starts from, if not from the example. */
+export interface LessonOrigin {
+  template?: string
+  from?: string
+}
+
 /** `faultline new lesson PART TITLE`: adds a lesson to a part, which may be a built-in one. */
-export async function newLesson(part: string, title: string): Promise<number> {
+export async function newLesson(part: string, title: string, { template, from }: LessonOrigin): Promise<number> {
   const folder = await partAt(part)
   const id = path.basename(path.resolve(folder))
   const course = listedCourse(path.join(folder, '..'))
   const builtIn = (course?.available.lessons.builtIn ?? []).filter((one) => path.dirname(one) === id)
   const name = nextFolderName(named(title), [...(await namesIn(folder)), ...builtIn.map((one) => path.basename(one))])
   const lesson = path.join(folder, name)
-  await writeAll(lesson, newLessonFiles(title))
+  const root = path.join(folder, '..', '..')
+  const draft =
+    (template !== undefined && (await draftFromTemplate(title, template, root))) ||
+    (from !== undefined && (await draftFromLesson(title, from, root)))
+  await writeAll(lesson, draft || newLessonFiles(title))
   const entry = course?.parts.find((one) => one.id === id)?.entry
   if (course && entry !== undefined) listIn(course, ['parts', entry, 'lessons'], `${id}/${name}`)
-  said(lesson, `npx faultline check ${lesson}`)
+  said(
+    lesson,
+    `${draft ? 'add the new work to solution/ and a check for it, then: ' : ''}npx faultline check ${lesson}`,
+  )
   return OK
 }
 

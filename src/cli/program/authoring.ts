@@ -6,6 +6,7 @@ import type { DefendCommand } from '../commands/defend.ts'
 import type { IncidentCommand } from '../commands/incident.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
+import type { LessonOrigin } from '../commands/new.ts'
 import { createHelpFooter } from './help-examples.ts'
 import { asCount, asPort, asSeeds } from '../input/option-parsers.ts'
 import { JSON_OPTION, type Done } from './shared.ts'
@@ -111,7 +112,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .addHelpText('after', createHelpFooter('new'))
   make
     .command('course')
-    .description('Creates a course: a folder with lessons/, its first part and a lesson that runs.')
+    .description('Creates a course: a repository with a CI workflow, its first part and a lesson that runs.')
     .argument('<dir>', 'a new or existing folder; . for the current one')
     .argument('<title>', 'the title of the course, and of its first part')
     .option('--from <part...>', 'start with these built-in parts instead; `faultline` stands for all of them')
@@ -131,8 +132,14 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .description('Adds a lesson to a part.')
     .argument('<part>', 'the part, such as 04-resilience')
     .argument('<title>', 'the title of the lesson')
-    .action(async (part: string, title: string) =>
-      done(await (await import('../commands/new.ts')).newLesson(part, title)),
+    .option('--template <name>', 'start from this folder of sandbox-templates/, instead of the example')
+    .addOption(
+      new Option('--from <lesson>', "start from a copy of this lesson's solution, instead of the example").conflicts(
+        'template',
+      ),
+    )
+    .action(async (part: string, title: string, origin: LessonOrigin) =>
+      done(await (await import('../commands/new.ts')).newLesson(part, title, origin)),
     )
   make
     .command('mutant')
