@@ -22,6 +22,9 @@ it("[IN9] prints a seed's incidents with their proofs, also for a file saved on 
 it('[IN9] tells the story without --json, and fails if it finds too few', async () => {
   const { code, stdout, stderr } = await incident(OWN, '--count', '20')
   expect(stdout).toMatch(/A lost idempotency key, in bakery\/main.py:\d+\n {4}The complaint: You accepted my order/)
+  const removed = [...stdout.matchAll(/^ {6}- +(.+)$/gm)].map(([, line]) => line!)
+  expect(removed).not.toEqual([])
+  expect(removed.filter((line) => !OWN.includes(line))).toEqual([])
   expect([code, stderr]).toEqual([1, expect.stringMatching(/Found \d+ incidents of 20/)])
 })
 

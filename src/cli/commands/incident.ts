@@ -46,7 +46,7 @@ export function incidentCommand(
 }
 
 function sayIncident(number: number, { changes, symptom, trigger, cause, proof }: Incident, files: Files): void {
-  const { file, change, repair } = cause
+  const { file, change } = cause
   const source = applyChanges(files, [changes[change]!])[file] as string
   const lines = [
     `The ${symptom.kind}: ${symptom.text}`,
@@ -54,9 +54,8 @@ function sayIncident(number: number, { changes, symptom, trigger, cause, proof }
     'The release:',
     ...changes.map(({ title }, i) => `  [${i === change ? 'x' : ' '}] ${title}`),
     `The mistake: ${cause.explanation}`,
-    ...diffMutation(applyChanges(files, [repair]), { file, source }).flatMap((line) =>
-      line.startsWith(' ') ? [] : `  ${line}`,
-    ),
+    'The guilty change:',
+    ...diffMutation(files, { file, source }).flatMap((line) => (line.startsWith(' ') ? [] : `  ${line}`)),
   ]
   const evidence = [
     `Proof: ${proof.hurt} of ${proof.customers} customers are hurt, but none without the trigger or without the release.`,
