@@ -64,6 +64,7 @@ it('[G7] a new course is a repository, and keeps the files that its folder has',
 it.each([
   ['git+https://git.example/faultline.git#v2', 'git+https://git.example/faultline.git#v2'],
   ['git+https://me:s3cret@git.example/faultline.git', 'git+https://git.example/faultline.git'],
+  ['https://files.example/faultline.tgz?token=s3cret', 'https://files.example/faultline.tgz'],
   ['git+ssh://git@git.example/faultline.git', 'git+ssh://git@git.example/faultline.git'],
   ['file:packages/faultline-1.2.0.tgz', 'file:../packages/faultline-1.2.0.tgz'],
 ])('[G7] a course depends on the Faultline that was installed from %s', (installed, written) => {

@@ -51,6 +51,6 @@ function findSource(dir: string, installed: string): string {
   const { dependencies, devDependencies } =
     (isDependency && manifestSchema.safeParse(parseJson(fs.readFileSync(manifest, 'utf8'))).data) || {}
   const source = dependencies?.faultline ?? devDependencies?.faultline ?? `file:${installed}`
-  if (!source.startsWith('file:')) return source.replace(/^((?:git\+)?https?:\/\/)[^/]*@/, '$1')
+  if (!source.startsWith('file:')) return source.replace(/(?<=https?:\/\/)[^/]*@|\?[^#]*/g, '')
   return `file:${toPosix(path.relative(dir, path.resolve(project, source.slice('file:'.length))))}`
 }
