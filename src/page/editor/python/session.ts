@@ -56,7 +56,11 @@ export async function openSession(
     published(params as PublishedDiagnostics)
     collectSoon()
   })
-  signal.addEventListener('abort', connection.close)
+  signal.addEventListener('abort', () => {
+    connection.close()
+    // If the worker ends before it has taken its port, this one stays open, and keeps the whole lesson in memory.
+    port1.close()
+  })
   try {
     await started
     await initialize.with(connection)
