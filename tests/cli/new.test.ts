@@ -79,10 +79,13 @@ it('[G7] a lesson can start from a template, or where another ends', { timeout: 
   const run = (...args: string[]) => faultline(dir, ...args)
   const read = (name: string) => readFileSync(path.join(dir, 'lessons/01-rest', name), 'utf8')
   await run('new', 'course', '.', 'REST')
+  const locking = read('01-hello/lesson.md').replace('\nopen:', '\nlocked: [orders/Dockerfile]\nopen:')
+  writeFileSync(path.join(dir, 'lessons/01-rest/01-hello/lesson.md'), locking)
   expect(await run('new', 'lesson', '01-rest', 'Again', '--from', 'hello')).toMatchObject({ code: 0, stderr: '' })
   expect(read('02-again/start/orders/main.py')).toBe(read('01-hello/solution/orders/main.py'))
   expect(readdirSync(path.join(dir, 'lessons/01-rest/02-again/start'))).toEqual(['orders'])
   expect(read('02-again/lesson.md')).toContain('url: http://orders:8001/hello')
+  expect(read('02-again/lesson.md')).toContain('locked:\n  - orders/Dockerfile')
 
   expect(await run('new', 'lesson', '01-rest', 'Pay', '--template', 'fastapi-pair')).toMatchObject({ code: 0 })
   expect(read('03-pay/lesson.md')).toContain('template: "fastapi-pair"')

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { draftToFolder } from '../../authoring/editing/draft.ts'
+import { withLocked } from '../../authoring/editing/edit-text.ts'
 import { projectDraft } from '../../authoring/editing/new-drafts.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { getFileText, selectTextFiles, type Files } from '../../contract/files.ts'
@@ -34,12 +35,12 @@ export async function draftFromTemplate(title: string, name: string, root: strin
   return draftToFolder(draft).files
 }
 
-/** [G7] Returns a lesson that starts as another's solution, with that lesson's checks, requests and faults. */
+/** [G7] Returns a lesson that starts as another's solution, with that lesson's checks, requests, faults and locks. */
 export async function draftFromLesson(title: string, given: string, root: string): Promise<Files> {
   const { lesson, folder } = await runnableLesson(given)
   if (lesson.sitting) throw new UsageError(`${given} is a drill or an exam, so it has no solution to start from.`)
   const own = await readFiles(folder, [])
-  const name = readFrontmatter(getFileText(own, 'lesson.md')!, 'lesson.md', []).data!.template
+  const { template: name, locked } = readFrontmatter(getFileText(own, 'lesson.md')!, 'lesson.md', []).data!
   const base = name === undefined ? undefined : (await readTemplates([BUILT_IN, root]))[name]
   const solved = overlay(buildStarterFiles(lesson), lesson.solution)
   const { requests, faults, checks, points } = lesson
@@ -52,7 +53,11 @@ export async function draftFromLesson(title: string, given: string, root: string
     program: chooseProgram([...lesson.open, ...Object.keys(lesson.solution)], given),
     ...(base && { template: { name: name!, files: base } }),
   })
-  return { ...draftToFolder(draft).files, ...(own['world.ts'] !== undefined && { 'world.ts': own['world.ts'] }) }
+  return {
+    ...draftToFolder(draft).files,
+    ...(locked && { 'lesson.md': withLocked(getFileText(draft, 'lesson.md')!, locked) }),
+    ...(own['world.ts'] !== undefined && { 'world.ts': own['world.ts'] }),
+  }
 }
 
 function chooseProgram(paths: readonly string[], origin: string): string {
