@@ -93,6 +93,21 @@ test('[U108] the focus stays near a button that goes, and starts anew on another
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused()
 })
 
+test('[U108] the palette takes the focus while something else on the page is in transition', async ({ page }) => {
+  await openLesson(page, `./#/lesson/${LESSON}`)
+  // React Aria defers the focus only once it has loaded, so the first opening is no test.
+  await page.keyboard.press('ControlOrMeta+k')
+  await expect(page.getByRole('searchbox')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await page.getByRole('banner').evaluate((banner: HTMLElement) => {
+    const running = new Promise((resolve) => banner.addEventListener('transitionrun', resolve))
+    Object.assign(banner.style, { transition: 'opacity 3600s', opacity: '0' })
+    return running.then(() => {})
+  })
+  await button(page, 'Commands').press('Enter')
+  await expect(page.getByRole('searchbox')).toBeFocused()
+})
+
 test('[U17] the header shows a part’s name in full or not at all', async ({ page }) => {
   await openLesson(page)
   const part = page.getByRole('banner').getByTitle('Resilience', { exact: true })

@@ -84,7 +84,6 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
       <Autocomplete inputValue={input} onInputChange={setInput}>
         <SearchField
           aria-label="Search commands, files and lessons"
-          autoFocus
           onFocus={() => {
             const typed = takeTyping('palette')
             if (typed !== null) setInput(typed)
@@ -92,7 +91,8 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
           className={styles.field!}
         >
           <Search aria-hidden="true" />
-          <Input placeholder="Search commands and lessons" className={styles.input!} />
+          {/* The search field's own autoFocus may wait for every transition on the page, and lose what is typed. */}
+          <Input autoFocus placeholder="Search commands and lessons" className={styles.input!} />
           <span className={styles.escape}>
             <Kbd keys="Esc" always /> {input === '' ? 'closes' : 'clears'}
           </span>
