@@ -68,6 +68,14 @@ describe('[IP10] a concealed trigger', () => {
     expect(createConcealer(extractCommands(log))(event).aside?.trips).toEqual([{ lost: 'the connection failed' }])
   })
 
+  it('is not named as a broker’s reason for a redelivery', async () => {
+    const log = await logOf(...inject({ type: 'redelivery' }))
+    const conceal = createConcealer(extractCommands(log))
+    const requeueAt = (t: number) => ({ t, kind: 'bus.requeue', reason: 'delivered again by a fault' }) as LabEvent
+    expect(conceal(requeueAt(SECOND))).toMatchObject({ reason: 'no known reason' })
+    expect(conceal(requeueAt(9 * SECOND))).toEqual(requeueAt(9 * SECOND))
+  })
+
   it('conceals nothing that the learner does afterwards', async () => {
     const crash: WorldCommand[] = [
       { type: 'crash', process: 'b' },

@@ -17,6 +17,7 @@ export const revealTrigger = (events: readonly LabEvent[]): LabEvent[] =>
 export function createConcealer(shift: readonly TimedCommand[]): (event: LabEvent) => LabEvent {
   const injections = new Set(shift.flatMap((one) => nameInjection(one) ?? []))
   const faults = shift.flatMap(({ command }) => (command.type === 'arm' ? command.id : []))
+  const end = shift.at(-1)?.t ?? 0
   const isNamedIn = (text = ''): boolean => faults.some((id) => text.includes(`"${id}"`))
 
   function concealEvent(event: LabEvent): LabEvent {
@@ -31,6 +32,11 @@ export function createConcealer(shift: readonly TimedCommand[]): (event: LabEven
         return isNamedIn(event.detail) ? { ...event, detail: 'connection refused' } : event
       case 'net.reset':
         return isNamedIn(event.detail) ? { ...event, detail: 'connection reset' } : event
+      // A broker does not say which fault it means, but the learner's own come after the shift.
+      case 'bus.requeue':
+      case 'bus.drop':
+      case 'bus.group':
+        return event.t <= end && /\ba fault\b/.test(event.reason) ? { ...event, reason: 'no known reason' } : event
       default: {
         if (!('fault' in event) || !faults.includes(event.fault ?? '')) return event
         const { fault: _fault, ...rest } = event
