@@ -155,6 +155,12 @@ export interface Shift {
   commands: TimedCommand[]
 }
 
+export interface DrawnIncident {
+  incident: Incident
+  /** The release's shift, which has proved the incident. */
+  shift: Shift
+}
+
 /** What the learner hands in. */
 export interface IncidentWork {
   /** The whole project at each of their deployments, oldest first. The release is not one of them. */

@@ -1,5 +1,5 @@
 import type { Files } from '../../contract/files.ts'
-import type { Incident, Trigger } from '../../contract/incident.ts'
+import type { DrawnIncident, Trigger } from '../../contract/incident.ts'
 import { hasIncidents } from '../../contract/traffic-check.ts'
 import { OfferList } from '../defence/offers.ts'
 import { writeTemplate } from '../defence/own-tests.ts'
@@ -30,7 +30,7 @@ const LEAST_CHANGES = 3
 export async function* drawIncidents(
   subject: IncidentSubject,
   { seed, count, avoid = [] }: IncidentDraw,
-): AsyncGenerator<Incident> {
+): AsyncGenerator<DrawnIncident> {
   const { lesson, runtime, program, run } = subject
   if (!hasIncidents(lesson))
     throw new NoIncidents('This lesson has no incidents, because its checks have no promises or no generated traffic.')
@@ -53,7 +53,7 @@ export async function* drawIncidents(
     if (proved === 'blunt' || proved === null) continue
     causes.add(mistake.kind)
     limit = prover.shifts + PATIENCE
-    yield { ...proved, template }
+    yield { incident: { ...proved.incident, template }, shift: proved.shift }
   }
 }
 

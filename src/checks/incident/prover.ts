@@ -1,5 +1,5 @@
 import type { Files } from '../../contract/files.ts'
-import { fateSchema, type Incident, type Trigger } from '../../contract/incident.ts'
+import { fateSchema, type Incident, type Shift, type Trigger } from '../../contract/incident.ts'
 import { canonicalJson } from '../../lib/canonical-json.ts'
 import { SECOND } from '../../lib/time.ts'
 import { applyChanges, type LatentMistake, type Release } from '../defence/releases.ts'
@@ -17,7 +17,8 @@ export interface Candidate {
 /** A release may cause this many times the events of a calm shift, and some more. A storm would take minutes to play. */
 const EVENTS = { factor: 3, more: 3000 }
 
-type Proved = Omit<Incident, 'template'>
+/** `shift`: how the release has met the trigger. */
+type Proved = { incident: Omit<Incident, 'template'>; shift: Shift }
 type Survival = Pick<Incident, 'expected'> & { hash: string }
 
 /** [IN3] Turns a release into an incident, if the lab can prove one. */
@@ -46,9 +47,9 @@ export class Prover {
     // Most candidates do no harm, and then one shift is enough.
     const played = await this.#play(files, trigger)
     const own = played.broken.length > 0 && (await this.#survive(trigger))
-    const incident = own && toIncident(candidate, trigger, played, own)
-    if (!incident) return null
-    return (await this.#play(files, null)).isHealthy ? incident : 'blunt'
+    const proved = own && toIncident(candidate, trigger, played, own)
+    if (!proved) return null
+    return (await this.#play(files, null)).isHealthy ? proved : 'blunt'
   }
 
   #play(files: Files, trigger: Trigger | null): Promise<Played> {
@@ -87,5 +88,5 @@ function toIncident({ mistake, release }: Candidate, trigger: Trigger, played: P
     cause: { kind, name, explanation, lesson, change: guilty, file, line, repair, debug },
     proof: { hashes: { release: hash, own: own.hash }, broken, customers: customers.length, hurt, clues },
   }
-  return { id, ...facts, hints: writeHints(facts, times), expected: own.expected }
+  return { incident: { id, ...facts, hints: writeHints(facts, times), expected: own.expected }, shift }
 }

@@ -26,7 +26,7 @@ export function incidentCommand(
   return withSubject({ dir, lesson, purpose: 'incidents' }, async (subject, id) => {
     const incidents: Incident[] = []
     try {
-      for await (const incident of drawIncidents(
+      for await (const { incident } of drawIncidents(
         { ...subject, program: await readIncidentProgram() },
         { seed, count },
       )) {

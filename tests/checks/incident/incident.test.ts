@@ -38,7 +38,7 @@ const subject = subjectOf(OWN)
 const own = subject.run.files
 async function draw(options: IncidentDraw, of = subject): Promise<Incident[]> {
   const incidents = []
-  for await (const incident of drawIncidents(of, options)) incidents.push(incident)
+  for await (const { incident } of drawIncidents(of, options)) incidents.push(incident)
   return incidents
 }
 
@@ -97,6 +97,12 @@ describe('the proof', () => {
     }
   })
 
+  it('[IN2] comes with the shift that its release plays', async () => {
+    const [drawn] = await Array.fromAsync(drawIncidents(subject, { seed: 'a', count: 1 }))
+    const { log: _log, ...played } = await playIncident(subject, drawn!.incident, releaseOf(drawn!.incident))
+    expect(drawn!.shift).toMatchObject(played)
+  })
+
   it("[IN2] a lab that is given a shift's commands has the same log", async () => {
     const incident = await lostKey()
     const { commands, log, times } = await playIncident(subject, incident, releaseOf(incident))
@@ -141,7 +147,7 @@ describe('the proof', () => {
   const KEY: [string, string] = ['"Idempotency-Key"', '"Key"']
 
   it('[IN3] needs a release that is fine without the trigger, and own code that survives it', async () => {
-    expect(await prove(OWN, KEY, LOST)).toMatchObject({ proof: { hurt: 1 } })
+    expect(await prove(OWN, KEY, LOST)).toMatchObject({ incident: { proof: { hurt: 1 } } })
     expect(await prove(OWN, ['json={"order": name,', 'json={"order": name if len(orders) != 2 else "x",'], LOST)).toBe(
       'blunt',
     )

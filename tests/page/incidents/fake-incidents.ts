@@ -86,7 +86,10 @@ export function fakeIncidents() {
   const openLab = async (lesson: Lesson, files: Files): Promise<IncidentLab> => ({
     lesson,
     run: buildGradedRun('', files, lab, lesson),
-    draw: async ({ avoid }) => (fake.findsOne ? incidentOf(`mistake-${seen.draws.push(avoid)}`) : null),
+    draw: async ({ avoid }) =>
+      fake.findsOne
+        ? { incident: incidentOf(`mistake-${seen.draws.push(avoid)}`), shift: shiftOf({ [FILE]: RELEASED }) }
+        : null,
     apply(changes) {
       const lines = (files[FILE] as string).split('\n')
       for (const {

@@ -19,7 +19,7 @@ async function openLab(lesson: Lesson, own: Files, ports: LessonPorts): Promise<
     run: subject.run,
     async draw(options, signal) {
       const drawn = drawIncidents({ ...subject, runtime: patient(signal), signal }, { ...options, count: 1 })
-      for await (const incident of drawn) return incident
+      for await (const first of drawn) return first
       return null
     },
     apply: (changes) => applyChanges(subject.run.files, changes),

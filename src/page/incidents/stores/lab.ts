@@ -1,5 +1,5 @@
 import type { Files } from '../../../contract/files.ts'
-import type { Incident, IncidentWork, MarkPart, Moment, Shift } from '../../../contract/incident.ts'
+import type { DrawnIncident, Incident, IncidentWork, MarkPart, Moment, Shift } from '../../../contract/incident.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import type { TestRun } from '../../practice/defence/stores/lab.ts'
 import type { Lesson } from '../../shared/stores/contract.ts'
@@ -13,7 +13,7 @@ export interface IncidentLab {
    * Gives way to the other methods, for which somebody is waiting. Resolves to null if it finds no incident, and
    * rejects with a message for the learner if the project cannot have any.
    */
-  draw(options: { seed: string; avoid: string[] }, signal: AbortSignal): Promise<Incident | null>
+  draw(options: { seed: string; avoid: string[] }, signal: AbortSignal): Promise<DrawnIncident | null>
   /** Returns the project with these changes. */
   apply(changes: Incident['changes']): Files
   play(incident: Incident, files: Files): Promise<Shift>

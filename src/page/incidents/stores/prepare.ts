@@ -33,10 +33,10 @@ export async function prepareIncident(
   const lab = await ports.openLab(lesson, files)
   const met = readLog(ports.activity).map(({ cause }) => cause)
   const avoid = [...met.map(({ id }) => id), ...met.slice(0, RECENT).map(({ kind }) => kind)]
-  const incident = await lab.draw({ seed: ports.newId(), avoid }, signal)
-  if (incident === null) throw new Error(NONE_FOUND)
-  const shift = await lab.play(incident, lab.apply(incident.changes))
+  const drawn = await lab.draw({ seed: ports.newId(), avoid }, signal)
+  if (drawn === null) throw new Error(NONE_FOUND)
   signal.throwIfAborted()
+  const { incident, shift } = drawn
   const moments = lab.listMoments(incident, shift)
   const prepared = { incident, release: toOutcome(shift), commands: shift.commands, moments }
   ports.activity.write(NAME, { digest, prepared })
