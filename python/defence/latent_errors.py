@@ -48,6 +48,8 @@ def mistakes(scene: Scene) -> Iterator[Latent]:
                 yield Latent("unchecked-status", 0.8, node, "no longer raises an error for a failed response", [edit])
             case ast.Call(ast.Attribute(table, "get"), [status, *_]) if _is_status(status):
                 yield from _table(scene, node, table)
+            case ast.Subscript(table, status, ast.Load()) if _is_status(status):
+                yield from _guarded_table(scene, node, table, status)
             case ast.Match(status, cases) if _is_status(status):
                 yield from _cases(scene, status, cases)
             case ast.Compare(left, [operator], [right]):
@@ -151,16 +153,32 @@ def _statuses(
         yield Latent("unchecked-status", 0.8, node, AS_SUCCESS, [edit])
 
 
-def _table(scene: Scene, lookup: ast.Call, table: ast.expr) -> Iterator[Latent]:
-    """A dict says what each status means, and gets a default."""
+def _defaults(scene: Scene, table: ast.expr) -> Iterator[tuple[str, str, str]]:
+    """A dict says what each status means. Yields the meanings that make a wrong default, with its kind and its words."""
     meanings = scene.value_of(table)
     for key, value in zip(meanings.keys, meanings.values, strict=True) if isinstance(meanings, ast.Dict) else ():
-        status, given = key and _status_number(scene, key), lookup.args[0]
-        edit = Edit(scene.program.place(given)[1], scene.program.place(lookup.args[-1])[1], f", {ast.unparse(value)}")
+        status = key and _status_number(scene, key)
         if status == 402:
-            yield Latent("misread-failure", 0.8, lookup, AS_REFUSAL, [edit])
+            yield ast.unparse(value), "misread-failure", AS_REFUSAL
         elif status in SUCCESSES:
-            yield Latent("unchecked-status", 0.8, lookup, AS_SUCCESS, [edit])
+            yield ast.unparse(value), "unchecked-status", AS_SUCCESS
+
+
+def _table(scene: Scene, lookup: ast.Call, table: ast.expr) -> Iterator[Latent]:
+    start, end = scene.program.place(lookup.args[0])[1], scene.program.place(lookup.args[-1])[1]
+    for default, kind, what in _defaults(scene, table):
+        yield Latent(kind, 0.8, lookup, what, [Edit(start, end, f", {default}")])
+
+
+def _guarded_table(scene: Scene, lookup: ast.Subscript, table: ast.expr, status: ast.expr) -> Iterator[Latent]:
+    """The code first asks whether the dict has the status."""
+    name, key = scene.text(table), scene.text(status)
+    tests = {f"{key} in {name}": f"{key} is not None", f"{key} not in {name}": f"{key} is None"}
+    for guard in ast.walk(scene.function_of(lookup) or lookup):
+        if isinstance(guard, ast.Compare) and (test := tests.get(scene.text(guard))):
+            for default, kind, what in _defaults(scene, table):
+                edits = [scene.replace(guard, test), scene.replace(lookup, f"{name}.get({key}, {default})")]
+                yield Latent(kind, 0.8, lookup, what, edits)
 
 
 def _cases(scene: Scene, subject: ast.expr, cases: list[ast.match_case]) -> Iterator[Latent]:

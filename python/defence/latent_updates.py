@@ -16,11 +16,13 @@ WHAT = "checks its condition with a query, and then updates whatever has happene
 
 def mistakes(scene: Scene) -> Iterator[Latent]:
     for node in scene.nodes:
-        if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and scene.function_of(node):
-            if node.func.attr == "values":
+        if isinstance(node, ast.Call) and scene.function_of(node):
+            if isinstance(node.func, ast.Attribute) and node.func.attr == "values":
                 yield from _in_expression(scene, node)
-            elif node.func.attr in RUNS and node.args:
-                yield from _in_sql(scene, node, node.func.value)
+            elif name_of(node.func) != "text":
+                # A helper of the learner's may take the connection first.
+                for at in range(min(2, len(node.args))):
+                    yield from _in_sql(scene, node, at)
 
 
 def _prior(guard: str) -> float:
@@ -57,15 +59,16 @@ def _awaited(scene: Scene, like: ast.Call, text: str) -> str:
     return f"(await {text})" if isinstance(scene.parents[like], ast.Await) else text
 
 
-def _in_sql(scene: Scene, run: ast.Call, connection: ast.expr) -> Iterator[Latent]:
-    given = scene.value_of(run.args[0])
+def _in_sql(scene: Scene, run: ast.Call, at: int) -> Iterator[Latent]:
+    """`run` is a driver's call, or that of a helper which returns rows. `at`: the place of its SQL."""
+    before, given, after = run.args[:at], scene.value_of(run.args[at]), run.args[at + 1 :]
     wrapper = given.func if isinstance(given, ast.Call) and name_of(given.func) == "text" and given.args else None
     literal = given.args[0] if wrapper and isinstance(given, ast.Call) else given
     sql = " ".join(str(literal.value).split()) if isinstance(literal, ast.Constant) else ""
     if re.search(r'(?i)["{}\\]| (or|between|from) ', sql) or not UPDATE.fullmatch(sql):
         return
     is_numbered = "$1" in sql
-    arguments = run.args[1:] if is_numbered else getattr(run.args[-1], "elts", [])
+    arguments = after if is_numbered else getattr(run.args[-1], "elts", [])
     # Each positional placeholder becomes its argument's index, so that the statement can be taken apart.
     indexes = iter(range(len(sql)))
     marked = PLACEHOLDER.sub(lambda one: f"\0{int(one[0][1:]) - 1 if is_numbered else next(indexes)}\0", sql)
@@ -85,15 +88,19 @@ def _in_sql(scene: Scene, run: ast.Call, connection: ast.expr) -> Iterator[Laten
         used = [scene.text(arguments[int(index)]) for index in pieces[1::2]]
         pieces[1::2] = [f"${i + 1}" if is_numbered else "?" if "?" in sql else "%s" for i in range(len(used))]
         string = f'{prefix}"{"".join(pieces)}"'
-        named = [] if PLACEHOLDER.search(sql) else map(ast.unparse, run.args[1:])
+        named = [] if PLACEHOLDER.search(sql) else map(ast.unparse, after)
         rest = used if is_numbered else [f"[{', '.join(used)}]"] if used else named
-        return ", ".join(
-            [f"{scene.text(wrapper)}({string})" if wrapper else string, *rest, *map(ast.unparse, run.keywords)]
-        )
+        wrapped = f"{scene.text(wrapper)}({string})" if wrapper else string
+        return ", ".join([*map(ast.unparse, before), wrapped, *rest, *map(ast.unparse, run.keywords)])
 
-    name, owner = scene.fresh("is_allowed", "fits"), scene.text(connection)
+    name = scene.fresh("is_allowed", "fits")
+    owner = scene.text(run.func.value) if isinstance(run.func, ast.Attribute) else ""
     check = bound(f"SELECT 1 FROM {table} WHERE {where}")
-    if is_numbered:
+    if not owner or before or name_of(run.func) not in RUNS:
+        if not returning:
+            return
+        lines = [f"{name} = bool({_awaited(scene, run, f'{scene.text(run.func)}({check})')})"]
+    elif is_numbered:
         lines = [f"{name} = await {owner}.fetchval({check}) is not None"]
     elif scene.library("psycopg2"):
         lines = [f"{owner}.execute({check})", f"{name} = {owner}.fetchone() is not None"]

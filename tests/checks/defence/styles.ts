@@ -103,6 +103,15 @@ async def pay(order):
             return "declined"
 
 
+DECISIONS = {201: "paid", 402: "declined"}
+
+
+def decide(code):
+    if code not in DECISIONS:
+        return None
+    return DECISIONS[code]
+
+
 @app.exception_handler(HTTPError)
 def unavailable(request, error):
     return JSONResponse({"detail": "try later"}, 503)
@@ -179,5 +188,17 @@ def hold(session, Concert, name):
 def take_mapped(session, Stock, item, count):
     taken = update(Stock).where(Stock.item == item, Stock.free >= count).values(free=Stock.free - count)
     return session.execute(taken).rowcount == 1
+
+
+async def take_by_helper(tx, **values):
+    return await tx.row("UPDATE stock SET free = free - :n WHERE item = :item AND free >= :n RETURNING 1", **values)
+
+
+def first(conn, sql, values):
+    return conn.execute(sql, values).fetchone()
+
+
+def take_by_function(conn, item, n):
+    return first(conn, "UPDATE stock SET free = free - %s WHERE item = %s AND free >= %s RETURNING 1", (n, item, n))
 `,
 }
