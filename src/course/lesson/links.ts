@@ -5,6 +5,7 @@ import { PANELS } from '../../contract/panels.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
+import { listDefinitions } from '../../lib/python-definitions.ts'
 import { splitWords } from '../../lib/shell-split.ts'
 import { fullName, resolveLessonName, suggestLessonName, type Library } from './lesson-names.ts'
 import { slug } from './slug.ts'
@@ -21,7 +22,9 @@ export interface LessonTargets {
 
 /** The possible targets of links in a lesson's text. */
 export interface LinkTargets extends LessonTargets {
+  /** The starter's files, and those that only the solution has. */
   files: Files
+  solution: Files
   faults: SavedFault[]
   requests: SavedRequest[]
 }
@@ -35,7 +38,7 @@ interface Target {
 /**
  * Converts live links. An author writes [break it](fault:slow-payments); the page gets <a href="#" data-fault="Slow
  * payments"> with the exact name of the saved fault or request, and adds the action. panel: takes one of PANELS, file:
- * a path with an optional #L12, which becomes data-line. Returns what is wrong, or ''.
+ * a path with an optional #L12 or #name. Returns what is wrong, or null.
  */
 export function rewriteLink(link: Token, targets: LinkTargets): { message: string; help: string } | null {
   const href = String(link.attrGet('href'))
@@ -44,7 +47,9 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   const match = /^(panel|fault|request|file):(.*)$/.exec(href)
   if (!match) return rewriteOutside(link, href)
   const [, kind = '', written = ''] = match
-  const [name = '', line] = kind === 'file' ? percentDecode(written).split('#L') : [percentDecode(written)]
+  const whole = percentDecode(written)
+  const hasPlace = kind === 'file' && !Object.hasOwn(targets.files, whole)
+  const [name = '', place] = hasPlace ? whole.split(/#(?=[^#]*$)/) : [whole]
   const target = targetOf(kind, targets)
   const found = target.find(name)
   if (found === undefined) {
@@ -56,12 +61,12 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
       help: `${near ? `Did you mean ${kind}:${near}? ` : ''}There are: ${all}.`,
     }
   }
-  const wrong = line === undefined ? null : wrongLine(found, line, getFileText(targets.files, found) ?? '')
-  if (wrong) return wrong
   link.attrSet('href', '#')
   link.attrSet(target.attribute, found)
-  if (line !== undefined) link.attrSet('data-line', line)
-  return null
+  if (place === undefined) return null
+  return /^L\d/.test(place)
+    ? pointAtLine(link, found, place.slice(1), targets)
+    : pointAtName(link, found, place, targets)
 }
 
 /** [D9] Accepts every name of a lesson (lesson-names.ts). Of a link to one that is left out, only the text remains. */
@@ -120,13 +125,43 @@ function rewriteKubectl(
   return null
 }
 
-function wrongLine(file: string, line: string, text: string): { message: string; help: string } | null {
-  const last = text.replace(/\n$/, '').split('\n').length
-  if (/^\d+$/.test(line) && Number(line) >= 1 && Number(line) <= last) return null
-  return {
-    message: `${file} has no line ${line}`,
-    help: `It has ${last} lines: write file:${file}#L${last}, or leave #L${line} out.`,
+function pointAtLine(
+  link: Token,
+  file: string,
+  line: string,
+  { files }: LinkTargets,
+): { message: string; help: string } | null {
+  const last = (getFileText(files, file) ?? '').replace(/\n$/, '').split('\n').length
+  if (!/^\d+$/.test(line) || Number(line) < 1 || Number(line) > last)
+    return {
+      message: `${file} has no line ${line}`,
+      help: `It has ${last} lines: write file:${file}#L${last}, or leave #L${line} out.`,
+    }
+  link.attrSet('data-line', line)
+  return null
+}
+
+/** The page looks for the name in the learner's version of the file. The learner may have yet to write it. */
+function pointAtName(
+  link: Token,
+  file: string,
+  name: string,
+  { files, solution }: LinkTargets,
+): { message: string; help: string } | null {
+  const definitionsIn = (version: Files) => listDefinitions(getFileText(version, file) ?? '')
+  const given = definitionsIn(files)
+  const names = [...new Set([...given.keys(), ...definitionsIn(solution).keys()])]
+  if (!names.includes(name)) {
+    const near = names.find((one) => one.endsWith(`.${name}`)) ?? findClosestName(name, names)
+    const others = names.length > 0 ? `It has ${formatCodeList(names)}. ` : ''
+    return {
+      message: `${file} has no function or class \`${name}\``,
+      help: `${near ? `Did you mean #${near}? ` : others}To link to a line, write #L and its number.`,
+    }
   }
+  link.attrSet('data-name', name)
+  if (given.has(name)) link.attrSet('data-line', String(given.get(name)))
+  return null
 }
 
 function targetOf(kind: string, { files, faults, requests }: LinkTargets): Target {

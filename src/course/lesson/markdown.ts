@@ -28,7 +28,7 @@ export interface Prose {
  * - `html: false`: a tag in the source is shown as text, so nothing but these elements comes out.
  * - A section is an h2 and what follows; the heading itself is `title`, not part of `html`. Text before the first h2 is a
  *   section of its own, titled as the lesson. Ids are unique slugs of the titles.
- * - Live links: <a href="#" data-panel|data-fault|data-request|data-kubectl|data-file [data-line]>, see links.ts.
+ * - Live links: <a href="#" data-panel|data-fault|data-request|data-kubectl|data-file [data-name] [data-line]>, see links.ts.
  * - Code: <figure class="code"> with a <figcaption> linking the file where the fence names one, and <pre class="shiki">
  *   whose tokens carry --shiki-light and --shiki-dark.
  * - Containers: <div class="callout callout-tip|warning|exercise|invariants" role="note"> with <p class="callout-title">, and

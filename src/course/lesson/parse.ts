@@ -84,7 +84,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   const start = data.cluster ? asCluster(given, solution) : given
   const requests = data.requests.map(savedRequest)
   const faults: SavedFault[] = data.faults
-  const targets = { files: overlay(solution, start), requests, faults, ...lessonTargets }
+  const targets = { files: overlay(solution, start), solution, requests, faults, ...lessonTargets }
   const images = pickImages(files)
   // Without its frontmatter, a lesson has no template, requests or faults, and without its template no files. Problems
   // that follow from this are not reported.

@@ -30,7 +30,7 @@ export async function readOpening(
     id: '',
     images: {},
     extras: await loadMarkdownExtras(text),
-    targets: { files: {}, faults: [], requests: [], ...targets },
+    targets: { files: {}, solution: {}, faults: [], requests: [], ...targets },
     conditions: { faults: [], requests: [], services: [], files: [], checks: [] },
   })
   const needsLab = steps.length > 0 || predictions.length > 0 || /\]\(panel:/.test(text)

@@ -1,6 +1,7 @@
 import { readmeRequest } from '../../contract/readme-request.ts'
+import { listDefinitions } from '../../lib/python-definitions.ts'
 import { countPastEvents, pastMoment, isLive, type LessonStores } from '../lab/index.ts'
-import { PANELS, type PanelId } from '../shared/stores/contract.ts'
+import { getFileText, PANELS, type PanelId } from '../shared/stores/contract.ts'
 import { goToHeading } from '../course/headings.ts'
 import { plainToast, toast } from '../design/index.ts'
 import { findArmedFaultId, listArmedFaults } from '../workbench/active-faults.ts'
@@ -13,7 +14,7 @@ import { enterInTerminal, sendWhenUp, whenRunning } from '../workbench/ensure-la
  * router, which uses `#/lesson/...`). Returns whether the link was one of them.
  */
 export function followProseLink(link: HTMLAnchorElement, stores: LessonStores): boolean {
-  const { panel, view, request, send, fault, kubectl, file, line } = link.dataset
+  const { panel, view, request, send, fault, kubectl, file } = link.dataset
   const href = link.getAttribute('href') ?? ''
   if (view === 'dashboards') stores.ui.getState().showMetrics(view)
   else if (panel !== undefined) showPanel(panel, stores)
@@ -29,7 +30,7 @@ export function followProseLink(link: HTMLAnchorElement, stores: LessonStores): 
   } else if (kubectl !== undefined) {
     toReach(stores)
     enterInTerminal(stores, kubectl)
-  } else if (file !== undefined) openFile(file, Number(line ?? 1), stores)
+  } else if (file !== undefined) openFile(file, link.dataset, stores)
   else if (href.startsWith('#') && !href.startsWith('#/')) goToHeading(href.slice(1))
   else return false
   return true
@@ -96,9 +97,12 @@ function toggleFault(name: string, stores: LessonStores): void {
   })
 }
 
-function openFile(path: string, line: number, { workspace, ui }: LessonStores): void {
-  if (workspace.getState().files[path] === undefined) return toast(`${path} is no longer in your project.`)
-  workspace.getState().show(path)
+function openFile(path: string, { name, line = '1' }: DOMStringMap, { workspace, ui }: LessonStores): void {
+  const { files, show } = workspace.getState()
+  if (files[path] === undefined) return toast(`${path} is no longer in your project.`)
+  const found = name ? listDefinitions(getFileText(files, path) ?? '').get(name) : Number(line)
+  if (!found) plainToast(`${path} has no ${name}.`)
+  show(path)
   ui.getState().raiseLab(false)
-  ui.getState().revealCode(path, line)
+  ui.getState().revealCode(path, found ?? Number(line))
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { html, lessonFiles, only, withBody } from './helpers.ts'
+import { html, lessonFiles, only, parse, withBody } from './helpers.ts'
 
 describe('sections', () => {
   it('begin at each h2; what stands before is titled as the lesson; ids are unique', () => {
@@ -24,6 +24,34 @@ describe('sections', () => {
 
 /** The number of lines in the test lesson before its body: ---, the frontmatter, ---, and an empty line. */
 const FRONT_LINES = lessonFiles()['lesson.md']!.split('Hello')[0]!.split('\n').length - 1
+
+describe('a link to a function or class', () => {
+  const code = {
+    'start/orders/main.py': '\nclass Ledger:\n    def store(self): ...\n',
+    'solution/orders/main.py': 'def pay(): ...\n',
+  }
+  const linkTo = (name: string) => parse(lessonFiles(code, { body: `[a](file:orders/main.py#${name})\n` }))
+
+  it.each([
+    ['Ledger', 'data-name="Ledger" data-line="2">'],
+    ['Ledger.store', 'data-name="Ledger.store" data-line="3">'],
+    ['pay', 'data-name="pay">'],
+  ])('can name %s, of the starter or the solution', (name, attributes) => {
+    const { lesson, problems } = linkTo(name)
+    expect(problems).toEqual([])
+    expect(lesson.prose[0]!.html).toContain(`data-file="orders/main.py" ${attributes}`)
+  })
+
+  it.each([
+    ['store', 'Did you mean #Ledger.store?'],
+    ['Legder', 'Did you mean #Ledger?'],
+    ['12', 'To link to a line, write #L'],
+  ])('is refused for %s, which neither has', (name, help) => {
+    const problem = only(linkTo(name))
+    expect(problem).toMatchObject({ line: FRONT_LINES + 1, message: expect.stringContaining(`class \`${name}\``) })
+    expect(problem.help).toContain(help)
+  })
+})
 
 describe('safety', () => {
   it.each(['<script>alert(1)</script>', '<img src=x onerror=alert(1)>', '<a href="javascript:alert(1)">x</a>'])(

@@ -58,6 +58,16 @@ describe('[U16] a link in a lesson\u2019s text', () => {
     expect(lab.commands).toEqual([{ type: 'clear', id: 'fault-1' }])
   })
 
+  it('finds a function wherever the learner has moved it, and else opens the line that it once had', async () => {
+    const { stores, click } = await open(true)
+    const link = { file: 'orders/main.py', name: 'pay', line: '1' }
+    stores.workspace.getState().edit(link.file, 'def payment():\n    pass\n\n\nasync def pay(\n')
+    click(link)
+    expect(stores.ui.getState().reveal).toMatchObject({ path: link.file, line: 5 })
+    click({ ...link, name: 'refund', line: '2' })
+    expect(stores.ui.getState().reveal).toMatchObject({ path: link.file, line: 2 })
+  })
+
   it('changes nothing about the moment when it only shows something', async () => {
     const { stores, lab, click } = await open(true)
     stores.ui.getState().setCursor(1.5e9)
