@@ -6,6 +6,17 @@ import { codeArea, LAPTOP, PHONE, openFile, openLesson, openPanel, replaceFile, 
 test.describe.configure({ timeout: 240_000 })
 const check = (page: Page) => page.getByRole('button', { name: 'Check', exact: true })
 
+test('[D1] an exercise says what it waits for, and what its request got instead', async ({ page }, info) => {
+  await page.setViewportSize(LAPTOP)
+  await openLesson(page, './#/lesson/01-rest-apis/02-errors')
+  await openFile(page, 'orders/main.py')
+  await replaceFile(page, 'from fastapi import FastAPI\n\napp = FastAPI()\n')
+  const exercise = page.locator('[data-step=run-it]')
+  await exercise.getByRole('link', { name: 'order two cups' }).click()
+  await expect(exercise).toContainText('This step waits for “Order two cups” to get 201, but it got 404.', SLOW)
+  await page.screenshot({ path: info.outputPath('waiting.png') })
+})
+
 test('a check that fails leads to the moment in its own world', async ({ page }) => {
   await openLesson(page)
   await page.keyboard.press('ControlOrMeta+Enter')

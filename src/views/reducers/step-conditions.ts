@@ -7,12 +7,22 @@ import { reducer, type View } from './reducer.ts'
 
 interface Call {
   sent: Ns
-  fits: number[]
+  /** The conditions that are about this request, and whether their faults were active. */
+  fits: { i: number; isDuring: boolean }[]
+}
+
+/** What came of a request that has not met its condition. `status` is null if there was no response. */
+export interface Miss {
+  status: number | null
+  took: Ns
+  isDuring: boolean
 }
 
 interface ConditionsView extends View {
   /** The indexes of the conditions that have come true. */
   met: Set<number>
+  /** The latest miss of each condition. */
+  misses: Map<number, Miss>
   faults: FaultsView
   /** The service of each process. */
   services: Map<string, string>
@@ -35,6 +45,7 @@ export const metConditions = (conditions: readonly Condition[]) =>
     () => ({
       version: 0,
       met: new Set(),
+      misses: new Map(),
       faults: faults.create(),
       services: new Map(),
       calls: new Map(),
@@ -52,14 +63,16 @@ export const metConditions = (conditions: readonly Condition[]) =>
         const call = state.calls.get(key)
         if (call === undefined) return
         state.calls.delete(key)
-        for (const i of call.fits)
-          if (isOutcome((conditions[i] as ConditionOf<'call'>).gets, status, event.t - call.sent)) state.met.add(i)
+        const took = event.t - call.sent
+        for (const { i, isDuring } of call.fits)
+          if (isDuring && isOutcome((conditions[i] as ConditionOf<'call'>).gets, status, took)) state.met.add(i)
+          else state.misses.set(i, { status, took, isDuring })
       }
       // A fault counts if it was active when the request was sent, because learners may clear it while they wait for
       // the response.
-      const fitting = (request: Required<CallPattern>, sent = event.t): number[] =>
+      const fitting = (request: Required<CallPattern>, sent = event.t): Call['fits'] =>
         conditions.flatMap((condition, i) =>
-          condition.on === 'call' && isCall(condition.to, request) && isDuring(i, sent) ? [i] : [],
+          condition.on === 'call' && isCall(condition.to, request) ? { i, isDuring: isDuring(i, sent) } : [],
         )
 
       switch (event.kind) {
@@ -135,7 +148,7 @@ function isActive({ armed }: FaultsView, pattern: FaultPattern, since: Ns): bool
   return [...armed.values()].some((fault) => fault.armedAt <= since && fits(pattern, fault))
 }
 
-function fits({ spec, from, to }: FaultPattern, fault: Pick<FaultView, 'spec' | 'scope'>): boolean {
+export function fits({ spec, from, to }: FaultPattern, fault: Pick<FaultView, 'spec' | 'scope'>): boolean {
   const has = fault.spec as Record<string, unknown>
   return (
     Object.entries(spec).every(([key, value]) => JSON.stringify(has[key]) === JSON.stringify(value)) &&
@@ -147,13 +160,13 @@ function fits({ spec, from, to }: FaultPattern, fault: Pick<FaultView, 'spec' | 
 const isEnd = (wanted: string | undefined, end: string | undefined): boolean =>
   wanted === undefined || end === undefined || wanted === end
 
-function calledBy({ method, url, body }: HttpRequest): Required<CallPattern> {
+export function calledBy({ method, url, body }: Pick<HttpRequest, 'method' | 'url' | 'body'>): Required<CallPattern> {
   if (!URL.canParse(url)) return { service: '', method, path: '', body }
   const { hostname, pathname, search } = new URL(url)
   return { service: hostname, method, path: pathname + search, body }
 }
 
-const isCall = (wanted: CallPattern, request: Required<CallPattern>): boolean =>
+export const isCall = (wanted: CallPattern, request: Required<CallPattern>): boolean =>
   wanted.service === request.service &&
   (wanted.method ?? request.method) === request.method &&
   (wanted.path ?? request.path) === request.path &&

@@ -10,7 +10,13 @@ import { playShift, type IncidentSubject } from '../../../src/checks/incident/sh
 import { readVisits } from '../../../src/checks/incident/visits.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { Files } from '../../../src/contract/files.ts'
-import { incidentSchema, type Incident, type IncidentWork, type Trigger } from '../../../src/contract/incident.ts'
+import {
+  incidentSchema,
+  type DrawnIncident,
+  type Incident,
+  type IncidentWork,
+  type Trigger,
+} from '../../../src/contract/incident.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { readIncidentProgram } from '../../../src/node/python-sources.ts'
@@ -98,9 +104,9 @@ describe('the proof', () => {
   })
 
   it('[IN2] comes with the shift that its release plays', async () => {
-    const [drawn] = await Array.fromAsync(drawIncidents(subject, { seed: 'a', count: 1 }))
-    const { log: _log, ...played } = await playIncident(subject, drawn!.incident, releaseOf(drawn!.incident))
-    expect(drawn!.shift).toMatchObject(played)
+    const { incident, shift } = (await drawIncidents(subject, { seed: 'a', count: 1 }).next()).value as DrawnIncident
+    const { log: _log, ...played } = await playIncident(subject, incident, releaseOf(incident))
+    expect(shift).toMatchObject(played)
   })
 
   it("[IN2] a lab that is given a shift's commands has the same log", async () => {

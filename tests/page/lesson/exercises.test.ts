@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import type { LessonStep } from '../../../src/contract/lesson-steps.ts'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
-import { followSteps } from '../../../src/page/lesson/stores/steps.ts'
+import { followSteps, type Wait } from '../../../src/page/lesson/stores/steps.ts'
+import { script } from '../../views/reducers/events.ts'
 import { checkResult, fakeRuntime } from '../fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from '../fakes.ts'
 
@@ -25,7 +26,7 @@ const STEPS: LessonStep[] = [
   { id: 'check', title: 'Check', when: [{ on: 'check', name: null }] },
 ]
 
-const open = async (browser = fakeBrowser()) => {
+const open = async (browser = fakeBrowser(), steps = STEPS) => {
   let outcomes: [string, 'passed' | 'failed'][] = []
   const runtime = fakeRuntime({
     check: async () => ({
@@ -37,14 +38,19 @@ const open = async (browser = fakeBrowser()) => {
   })
   const { ports } = browser.tab(runtime)
   const app = createStores({ cards: [], loadLesson: async () => lesson }, ports)
-  const stores = await app.openLesson({ ...lesson, steps: STEPS })
+  const stores = await app.openLesson({ ...lesson, steps })
   const ticked: string[] = []
-  followSteps(stores, (step) => void ticked.push(step))
+  const waits: Wait[][] = []
+  followSteps(
+    stores,
+    (step) => void ticked.push(step),
+    (now) => void waits.push(now),
+  )
   const check = (...next: typeof outcomes) => {
     outcomes = next
     return stores.checks.getState().run()
   }
-  return { app, stores, runtime, ticked, check, start: () => stores.run.getState().start() }
+  return { app, stores, runtime, ticked, waits, check, start: () => stores.run.getState().start() }
 }
 
 it('[D1] an exercise is done once all that it waits for has come true, in one run or in two', async () => {
@@ -56,6 +62,40 @@ it('[D1] an exercise is done once all that it waits for has come true, in one ru
   runtime.last().emit({ kind: 'fault.arm', t: 0, process: '', id: 'f', spec: { type: 'down' }, scope: {} })
   runtime.last().emit({ kind: 'fault.clear', t: 1, process: '', id: 'f', reason: 'command' })
   expect(ticked).toEqual(['cut'])
+})
+
+it('[D1] an exercise that has been begun says what it waits for', async () => {
+  const { waits, runtime, start } = await open()
+  await start()
+  expect(waits).toEqual([])
+  runtime.last().emit({ kind: 'fault.arm', t: 0, process: '', id: 'f', spec: { type: 'down' }, scope: {} })
+  expect(waits.at(-1)).toEqual([{ step: 'cut', what: expect.stringMatching(/^the fault .* to be cleared$/) }])
+  runtime.last().emit({ kind: 'fault.clear', t: 1, process: '', id: 'f', reason: 'command' })
+  expect(waits.at(-1)).toEqual([])
+})
+
+const getting = (...statuses: string[]): LessonStep => ({
+  id: statuses.at(-1)!,
+  title: '',
+  when: statuses.map((status) => ({ on: 'call', to: { service: 'orders' }, gets: { status } })),
+})
+
+it.each([
+  ['the next exercise', [getting('200'), getting('403')], []],
+  ['the same exercise', [getting('200', '403')], [{ step: '403', what: 'a request to orders to be sent' }]],
+])('[D1] a request that meets a condition is no miss of %s', async (_, steps, first) => {
+  const { waits, runtime, start } = await open(fakeBrowser(), steps)
+  await start()
+  const log = script()
+  const exchange = (at: number) => {
+    const known = log.events.length
+    log.response(at, at, log.request(at, at, 'client', 'orders'), 'client', 'orders')
+    runtime.last().emit(...log.events.slice(known))
+  }
+  exchange(1)
+  expect(waits.at(-1)).toEqual(first)
+  exchange(2)
+  expect(waits.at(-1)).toEqual([{ step: '403', what: 'a request to orders to get 403, but it got 200' }])
 })
 
 it('[D1] files and checks count as well', async () => {

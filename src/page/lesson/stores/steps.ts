@@ -1,5 +1,7 @@
 import { listStepChecks } from '../../../contract/check-names.ts'
 import { metConditions, fold } from '../../../views/reducers/index.ts'
+import { describeWait } from '../../../views/describe-wait.ts'
+import type { Miss } from '../../../views/reducers/step-conditions.ts'
 import { hasNamedPassed, summariseChecks } from '../../shared/stores/progress/check-summary.ts'
 import type { Condition } from '../../../contract/lesson-steps.ts'
 import { onChange } from '../../lab/stores/follow-runs.ts'
@@ -7,8 +9,21 @@ import type { LessonStores } from '../../lab/stores/lesson-stores.ts'
 
 type Followed = Pick<LessonStores, 'lesson' | 'run' | 'checks' | 'workspace'>
 
-/** Calls `tick` for each exercise of the lesson once all its conditions have been met, in one run or in several. */
-export function followSteps({ lesson, run, checks, workspace }: Followed, tick: (step: string) => void): () => void {
+export interface Wait {
+  step: string
+  /** Continues "waits for". */
+  what: string
+}
+
+/**
+ * Calls `tick` for each exercise of the lesson once all its conditions have been met, in one run or in several. `wait`
+ * gets the unfinished exercises for which something has happened since the last one was finished.
+ */
+export function followSteps(
+  { lesson, run, checks, workspace }: Followed,
+  tick: (step: string) => void,
+  wait: (waits: Wait[]) => void,
+): () => void {
   const steps = lesson.steps ?? []
   const all = steps.flatMap(({ id, when }) => when.map((condition) => ({ id, condition })))
   const conditions = all.map(({ condition }) => condition)
@@ -16,16 +31,47 @@ export function followSteps({ lesson, run, checks, workspace }: Followed, tick: 
   const met = new Set<number>()
   let log = fold(reducer, run.getState().events)
 
-  const look = (found: Iterable<number>): void => {
-    const before = met.size
-    for (const i of found) met.add(i)
-    if (met.size === before) return
-    for (const { id } of steps) if (all.every((step, i) => step.id !== id || met.has(i))) tick(id)
+  /** The conditions that have been met or missed since the last exercise was finished. */
+  const recent = new Map<number, Miss | undefined>()
+  const known = new WeakSet<Miss>()
+  const listOpen = (id: string): number[] => all.flatMap((one, i) => (one.id === id && !met.has(i) ? i : []))
+
+  const listWaits = (): Wait[] =>
+    steps.flatMap((step) => {
+      const open = listOpen(step.id)
+      const next = open.find((i) => recent.get(i)) ?? open[0]
+      // A coding step shows the outcome of its checks instead.
+      const isCoding = step.when.some(({ on }) => on === 'check')
+      if (next === undefined || isCoding || !all.some(({ id }, i) => id === step.id && recent.has(i))) return []
+      return { step: step.id, what: describeWait(conditions[next]!, recent.get(next), lesson) }
+    })
+
+  const look = (found: Iterable<number>, misses: Iterable<[number, Miss]> = []): void => {
+    const newlyMet = [...found].filter((i) => !met.has(i))
+    const newlyMissed = [...misses].filter(([i, miss]) => !met.has(i) && !known.has(miss))
+    if (newlyMet.length + newlyMissed.length === 0) return
+    const advanced = new Set(newlyMet.map((i) => all[i]!.id))
+    for (const [i, miss] of newlyMissed) {
+      known.add(miss)
+      // An exercise may send the same request twice, and expect two outcomes.
+      recent.set(i, advanced.has(all[i]!.id) ? undefined : miss)
+    }
+    for (const i of newlyMet) {
+      met.add(i)
+      recent.set(i, undefined)
+    }
+    const finished = steps.filter(({ id }) => advanced.has(id) && listOpen(id).length === 0)
+    if (finished.length > 0) recent.clear()
+    for (const { id } of finished) tick(id)
+    wait(listWaits())
   }
   const lookFor = (isMet: (condition: Condition) => boolean): void =>
     look(conditions.flatMap((condition, i) => (isMet(condition) ? [i] : [])))
 
-  const readLog = (): void => look(log.at(run.getState().events.length).met)
+  const readLog = (): void => {
+    const view = log.at(run.getState().events.length)
+    look(view.met, view.misses)
+  }
   const readFiles = (): void => {
     const { isChanged } = workspace.getState()
     lookFor((condition) => condition.on === 'file' && isChanged(condition.path))

@@ -1,0 +1,59 @@
+import type { Lesson } from '../contract/lesson.ts'
+import type { Condition, ConditionOf, FaultPattern } from '../contract/lesson-steps.ts'
+import { nsToMs } from '../lib/time.ts'
+import { calledBy, fits, isCall, type Miss } from './reducers/step-conditions.ts'
+
+type Names = Pick<Lesson, 'requests' | 'faults'>
+
+const LIFE = { ready: 'be ready', crashed: 'crash', stopped: 'stop', restarted: 'restart' }
+
+const formatSeconds = (ms: number): string => `${Number((ms / 1000).toPrecision(3))} s`
+
+/** [D1] Continues "waits for": what a condition needs, and what has happened instead. */
+export function describeWait(condition: Condition, miss: Miss | undefined, names: Names): string {
+  const faults = (condition.while ?? []).map((fault) => nameFault(fault, names))
+  const during = faults.length > 0 ? ` while ${faults.join(' and ')} ${faults.length > 1 ? 'are' : 'is'} active` : ''
+  if (condition.on !== 'call') return describeEvent(condition, names) + during
+  const { to, gets } = condition
+  const saved = to.path === undefined ? undefined : names.requests.find((one) => isCall(to, calledBy(one)))
+  const request = saved ? `“${saved.name}”` : `a request to ${to.service}`
+  // Until the learner has tried, the outcome is theirs to find out.
+  if (!miss) return `${request} to be sent${during}`
+  if (!miss.isDuring)
+    return `${request} to be sent${during}, but it was sent without ${faults.length > 1 ? 'them' : 'that fault'}`
+  const took = (gets.within ?? gets.after) === undefined ? '' : ` after ${formatSeconds(nsToMs(miss.took))}`
+  return `${request} to get ${describeOutcome(gets)}${during}, but it got ${miss.status ?? 'no response'}${took}`
+}
+
+function describeOutcome({ status, within, after }: ConditionOf<'call'>['gets']): string {
+  const limits = [
+    ...(after === undefined ? [] : [` after at least ${formatSeconds(after)}`]),
+    ...(within === undefined ? [] : [` within ${formatSeconds(within)}`]),
+  ]
+  return ({ any: 'a response', none: 'no response' }[status] ?? status) + limits.join(' and')
+}
+
+function nameFault(pattern: FaultPattern, { faults }: Names): string {
+  return `“${faults.find((fault) => fits(pattern, fault))?.name ?? pattern.spec.type}”`
+}
+
+function describeEvent(condition: Exclude<Condition, { on: 'call' }>, names: Names): string {
+  switch (condition.on) {
+    case 'fault':
+      return `the fault ${nameFault(condition.fault, names)} to be ${condition.is === 'armed' ? 'injected' : 'cleared'}`
+    case 'service':
+      return `${condition.service} to ${LIFE[condition.is]}`
+    case 'message':
+      return `a message on ${condition.channel} to be ${condition.is}`
+    case 'kubectl':
+      return `“kubectl ${condition.words.join(' ')}” to ${condition.succeeds ? 'succeed' : 'fail'}`
+    case 'rollout':
+      return `the rollout of ${condition.deployment} to ${condition.is === 'complete' ? 'complete' : 'stall'}`
+    case 'pod':
+      return `a pod of ${condition.workload} to be ${condition.status}`
+    case 'file':
+      return `an edit of ${condition.path}`
+    case 'check':
+      return `${condition.name ?? 'all checks'} to pass`
+  }
+}
