@@ -21,7 +21,7 @@ function prove(triggered: Played) {
 describe('[IN3] a proof', () => {
   it('needs fewer than half of the customers to be hurt', async () => {
     const without = (count: number) => shiftOf(CUSTOMERS, [emails(...IDS.slice(count))], 'a-1 has no email')
-    expect(await prove(without(1))).toMatchObject({ proof: { customers: 4, hurt: 1 } })
+    expect(await prove(without(1))).toMatchObject({ incident: { proof: { customers: 4, hurt: 1 } } })
     expect(await prove(without(2))).toBeNull()
   })
 
@@ -30,7 +30,7 @@ describe('[IN3] a proof', () => {
       const first: Exchange = ['POST /orders', 201, { id: 'a-1' }, { sent: { seats: 2 }, logged }]
       return shiftOf(CUSTOMERS.with(0, first), [], 'a-1 was attempted 30 times')
     }
-    expect(await prove(named('retrying a-1'))).toMatchObject({ proof: { clues: [{ where: 'logs' }] } })
+    expect(await prove(named('retrying a-1'))).toMatchObject({ incident: { proof: { clues: [{ where: 'logs' }] } } })
     expect(await prove(named('retrying'))).toBeNull()
   })
 })

@@ -1,6 +1,6 @@
 import { listStepChecks } from '../../../contract/check-names.ts'
 import { metConditions, fold } from '../../../views/reducers/index.ts'
-import { describeWait } from '../../../views/describe-wait.ts'
+import { describeWait } from '../../../views/reducers/describe-wait.ts'
 import type { Miss } from '../../../views/reducers/step-conditions.ts'
 import { hasNamedPassed, summariseChecks } from '../../shared/stores/progress/check-summary.ts'
 import type { Condition } from '../../../contract/lesson-steps.ts'

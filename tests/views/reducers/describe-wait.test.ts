@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Condition } from '../../src/contract/lesson-steps.ts'
-import { readCondition } from '../../src/course/lesson/step-conditions.ts'
-import { describeWait } from '../../src/views/describe-wait.ts'
-import { metConditions } from '../../src/views/reducers/index.ts'
-import { script } from './reducers/events.ts'
+import type { Condition } from '../../../src/contract/lesson-steps.ts'
+import { readCondition } from '../../../src/course/lesson/step-conditions.ts'
+import { describeWait } from '../../../src/views/reducers/describe-wait.ts'
+import { metConditions } from '../../../src/views/reducers/index.ts'
+import { script } from './events.ts'
 
 const names: Parameters<typeof describeWait>[2] = {
   requests: [{ name: 'Show it', method: 'GET', url: 'http://orders:8001/orders/7', headers: [], body: '' }],

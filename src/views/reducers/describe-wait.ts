@@ -1,7 +1,7 @@
-import type { Lesson } from '../contract/lesson.ts'
-import type { Condition, ConditionOf, FaultPattern } from '../contract/lesson-steps.ts'
-import { nsToMs } from '../lib/time.ts'
-import { calledBy, fits, isCall, type Miss } from './reducers/step-conditions.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import type { Condition, ConditionOf, FaultPattern } from '../../contract/lesson-steps.ts'
+import { nsToMs } from '../../lib/time.ts'
+import { calledBy, fits, isCall, type Miss } from './step-conditions.ts'
 
 type Names = Pick<Lesson, 'requests' | 'faults'>
 
