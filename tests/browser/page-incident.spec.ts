@@ -130,19 +130,24 @@ test('[IP1] [IP5] [IP9] [IP10] [U114] a whole incident in Project 2, from the co
     await replaceFile(page, applyChanges(files, changes.with(cause.change, cause.repair))[cause.file] as string)
     await page.screenshot({ path: test.info().outputPath('5-editor-LAPTOP.png') })
     await button(page, 'Deploy').click(LONG)
-    await expect(versions(page).nth(2)).toHaveText(/Repair 1 All \d+ customers served In the lab/, LONG)
-    await lookAtLab(page, '6-repaired')
   })
 
-  await test.step('a test that misses the mistake', async () => {
+  await test.step('a test that misses the mistake, written while the repair is being deployed', async () => {
+    // The step opens by itself once the deployment has ended, so a click could fold it.
+    await pane.getByRole('button', { name: /Add a test that/ }).evaluate((step: HTMLElement) => {
+      if (step.ariaExpanded === 'false') step.click()
+    })
     await button(page, 'Write the test').click()
     await page.getByRole('dialog').locator('.view-lines').click()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.insertText(TESTS)
+    await expect(page.getByText('Repair 1', { exact: true })).toBeAttached(LONG)
     await button(page, 'Run the tests').click()
     await expect(page.getByRole('dialog')).toContainText('1 of 1 test passed on the release', LONG)
-    await page.screenshot({ path: test.info().outputPath('7-test-LAPTOP.png') })
+    await page.screenshot({ path: test.info().outputPath('6-test-LAPTOP.png') })
     await button(page, 'Done').click()
+    await expect(versions(page).nth(2)).toHaveText(/Repair 1 All \d+ customers served In the lab/, LONG)
+    await lookAtLab(page, '7-repaired')
   })
 
   await test.step('the end', async () => {

@@ -22,7 +22,9 @@ const TITLES: Record<Step, string> = {
 /** The variant of a step's button. Only one button of the page is highlighted. */
 type Emphasis = { variant: 'primary' | 'secondary' }
 
-const BODIES: Record<Step, (props: Emphasis) => ReactNode> = { stop: Stop, cause: Cause, repair: Repair, test: Test }
+type BodyProps = Emphasis & { onWriteTest(): void }
+
+const BODIES: Record<Step, (props: BodyProps) => ReactNode> = { stop: Stop, cause: Cause, repair: Repair, test: Test }
 
 /** The four things to do, in any order. The first that is not done is open, until the learner opens another. */
 export function Steps() {
@@ -30,6 +32,8 @@ export function Steps() {
   const done = listDoneSteps(open)
   const next = STEPS.find((step) => !done.includes(step))
   const [choice, setChoice] = useState<{ step: Step | undefined; deployments: number }>()
+  // A deployment that ends may fold the test's step, which must not close the dialog.
+  const [isTesting, setTesting] = useState(false)
   const deployments = open.deployments.length
   const opened = choice?.deployments === deployments ? choice.step : next
   const choose = (step: Step | undefined) => setChoice({ step, deployments })
@@ -53,8 +57,16 @@ export function Steps() {
             {step === opened && (
               // A step stays open while the learner works in it, even once that has made it done.
               <div onFocus={() => choose(step)}>
-                <Body variant={step === 'stop' || step === next || step === 'cause' ? variant : 'secondary'} />
+                <Body
+                  variant={step === 'stop' || step === next || step === 'cause' ? variant : 'secondary'}
+                  onWriteTest={() => setTesting(true)}
+                />
               </div>
+            )}
+            {step === 'test' && isTesting && (
+              <Suspense>
+                <TestsDialog onClose={() => setTesting(false)} />
+              </Suspense>
             )}
           </li>
         )
@@ -90,7 +102,10 @@ function Cause({ variant }: Emphasis) {
   const reveal = useRevealChange()
   return (
     <>
-      <p>The release has these changes. Choose the one that explains what the customer saw.</p>
+      <p>
+        The release has these changes. Choose the one that explains what the customer saw. You will learn whether you
+        are right when you close the incident.
+      </p>
       <Changes />
       {accused !== null && (
         <Button size="sm" variant={variant} onPress={() => reveal(accused)}>
@@ -128,19 +143,13 @@ function Repair({ variant }: Emphasis) {
   )
 }
 
-function Test({ variant }: Emphasis) {
-  const [isOpen, setOpen] = useState(false)
+function Test({ variant, onWriteTest }: BodyProps) {
   return (
     <>
       <p>It has to fail on the release, and pass once the mistake is repaired.</p>
-      <Button size="sm" variant={variant} icon={<FlaskConical aria-hidden="true" />} onPress={() => setOpen(true)}>
+      <Button size="sm" variant={variant} icon={<FlaskConical aria-hidden="true" />} onPress={onWriteTest}>
         Write the test
       </Button>
-      {isOpen && (
-        <Suspense>
-          <TestsDialog onClose={() => setOpen(false)} />
-        </Suspense>
-      )}
     </>
   )
 }
