@@ -8,12 +8,14 @@ response.status  # 0 if there was no response
 response.json(), response.text, response.headers
 response.elapsed  # in seconds
 
-responses = lab.burst(url, times=10, method="GET")
+responses = lab.burst(url, times=10, method="POST", json={}, headers={})
 responses = lab.at_once(("POST", url, {}), ("GET", url))
 
 with lab.fault("down", to=service): ...
 with lab.fault("latency", latency=3000, to=service): ...
 with lab.fault("http_abort", httpStatus=503, to=service): ...
+# The service does the work, but its response is lost.
+with lab.fault("timeout", timeout=0, direction="downstream", to=service): ...
 
 lab.sleep(5)
 lab.restart(service)
