@@ -15,7 +15,7 @@ type Harm =
 export type Victim = Visit & { harm: Harm }
 
 /** A customer notices so many more seconds. */
-const PATIENCE = 1
+export const PATIENCE = 1
 
 /** Whether a text has these words by themselves, and not as a part of a longer ID or path. */
 export function mentions(text: string, words: string): boolean {

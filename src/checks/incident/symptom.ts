@@ -1,6 +1,6 @@
 import type { BrokenPromise, Symptom } from '../../contract/incident.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { isNamedIn, mentions, type Victim } from './harm.ts'
+import { isNamedIn, mentions, PATIENCE, type Victim } from './harm.ts'
 import { singular } from './visits.ts'
 
 export const formatMoment = (t: Ns): string => `${(t / SECOND).toFixed(1)} s`
@@ -37,13 +37,18 @@ function complain({ harm, id, noun, isWrite, request, status, seconds, t }: Vict
   const wish = isWrite ? `submit my ${id ? it : noun}` : `look at ${id ? it : `the ${noun}s`}`
   const tried = `I tried to ${wish} (\`${request}\` at ${formatMoment(t)})`
   const accepted = `You accepted my ${it} at ${formatMoment(t)}`
+  // The wait may be the real harm, if the learner's own code would have failed too, but at once.
+  const wait = seconds > PATIENCE ? `, after waiting for ${seconds} s,` : ''
   switch (harm.kind) {
     case 'no-response':
       return ['Your site does not respond', `${tried}, and never got a response. Is anybody there?`]
     case 'slow':
       return ['Your site is so slow', `${tried}, and had to wait for ${seconds} s. I nearly gave up.`]
     case 'error':
-      return ['All I get is an error', `${tried}, and all I got was error ${status}. What am I supposed to do now?`]
+      return [
+        'All I get is an error',
+        `${tried}, and all I got${wait} was error ${status}. What am I supposed to do now?`,
+      ]
     case 'refused':
       return ['Why was I turned away?', `${tried}, and was turned away with error ${status}. I did nothing wrong.`]
     case 'repeated':

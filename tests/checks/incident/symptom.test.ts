@@ -58,6 +58,16 @@ describe('[IN4] the symptom', () => {
     })
   })
 
+  it.each([
+    [0, 'all I got was error 503'],
+    [9, 'all I got, after waiting for 9 s, was error 503'],
+  ])('tells of an error, and of a wait of %d s only if it is long', (seconds, words) => {
+    const failed: Exchange = ['POST /orders', 503, {}, { sent: { seats: 2 }, seconds }]
+    expect(outcomeOf([placed('a-1'), failed], [], 'POST /orders got 503')).toMatchObject({
+      text: expect.stringContaining(words),
+    })
+  })
+
   it('tells of a refusal that the learner’s own code has not made', () => {
     const refused: Exchange = ['POST /orders', 409, {}, { sent: { seats: 2 } }]
     expect(outcomeOf([placed('a-1'), refused], [], 'POST /orders got 409')).toMatchObject({
