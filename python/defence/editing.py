@@ -176,6 +176,11 @@ class Code:
         )
         return self.replace(node, f"{text} * {factor:g}")
 
+    def quoted_alike(self, node: ast.expr) -> str:
+        """Returns an expression of any file with the quotes that this one prefers. Others would mark it as foreign."""
+        text, source = ast.unparse(node), self.program.source
+        return text.replace("'", '"') if '"' not in text and source.count(b'"') > source.count(b"'") else text
+
     def interpolated(self, node: ast.expr) -> str:
         """Returns an expression as a part of an f-string."""
         plain = re.fullmatch(r'f"([^"]*)"|"([^"{}]*)"', self.text(node))

@@ -159,9 +159,9 @@ def _defaults(scene: Scene, table: ast.expr) -> Iterator[tuple[str, str, str]]:
     for key, value in zip(meanings.keys, meanings.values, strict=True) if isinstance(meanings, ast.Dict) else ():
         status = key and _status_number(scene, key)
         if status == 402:
-            yield ast.unparse(value), "misread-failure", AS_REFUSAL
+            yield scene.quoted_alike(value), "misread-failure", AS_REFUSAL
         elif status in SUCCESSES:
-            yield ast.unparse(value), "unchecked-status", AS_SUCCESS
+            yield scene.quoted_alike(value), "unchecked-status", AS_SUCCESS
 
 
 def _table(scene: Scene, lookup: ast.Call, table: ast.expr) -> Iterator[Latent]:

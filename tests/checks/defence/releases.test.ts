@@ -87,7 +87,7 @@ describe('latent mistakes', () => {
     ['unsafe-retry', 'notify', '\t\t\tbreak\n\t\texcept requests.RequestException:'],
     ['narrow-except', 'place', 'except httpx.TimeoutException:'],
     ['misread-failure', 'pay', 'case _ if response.status_code >= 402:'],
-    ['misread-failure', 'decide', "is None:\n        return None\n    return DECISIONS.get(code, 'declined')"],
+    ['misread-failure', 'decide', 'is None:\n        return None\n    return DECISIONS.get(code, "declined")'],
     ['unchecked-status', 'send', 'content=body))\n'],
     ['skipped-compensation', 'settle', 'def settle(db, order):\n    db.commit()'],
     ['lost-recovery', 'lifespan', 'async def lifespan(app):\n    yield'],
