@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import { useLessonStores } from '../../lab/index.ts'
-import { durationText, isOver, explainRootCause, type Span, type SentencePart } from '../../../views/reducers/index.ts'
-import { meaningAt, resultWord } from './span-text.ts'
+import { isOver, explainRootCause, type Span, type SentencePart } from '../../../views/reducers/index.ts'
+import { meaningAt, resultWord, tookText } from './span-text.ts'
 import styles from './TracesPanel.module.css'
 
 type Known = Parameters<typeof explainRootCause>[1]
@@ -12,7 +12,7 @@ type Known = Parameters<typeof explainRootCause>[1]
  */
 export function Why({ span, known }: { span: Span; known: Known }) {
   const { now } = known
-  const took = durationText((isOver(span, now) ? span.end! : now) - span.start)
+  const took = tookText(span, now)
   const sentences = explainRootCause(span, known)
   if (sentences.length === 0) return null
   const asked = !isOver(span, now)

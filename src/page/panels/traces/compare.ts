@@ -1,5 +1,5 @@
 import type { Ns } from '../../../lib/time.ts'
-import { listChildSpans, isOver, type Span } from '../../../views/reducers/index.ts'
+import { listChildSpans, type Span } from '../../../views/reducers/index.ts'
 import { whatText } from './span-text.ts'
 
 /** The same step of two requests; null on the side that lacks it. */
@@ -43,5 +43,3 @@ const stemOf = (span: Span): string =>
   whatText(span)
     .replace(/\?.*$/, '')
     .replace(/(?<=\/)[^/]*\d[^/]*/g, '\u2026')
-
-export const getSpanDuration = (span: Span, now: Ns): Ns => (isOver(span, now) ? span.end! : now) - span.start

@@ -40,5 +40,8 @@ export const resultText = (span: Span, now: Ns): string =>
  */
 export const whatText = (span: Span): string => span.name || 'connecting'
 
-export const tookText = (span: Span, now: Ns): string =>
-  durationText((isOver(span, now) ? span.end! : now) - span.start)
+/** In a fast replay, events may arrive before the clock has reached them. */
+export const getSpanDuration = (span: Span, now: Ns): Ns =>
+  Math.max(0, (isOver(span, now) ? span.end! : now) - span.start)
+
+export const tookText = (span: Span, now: Ns): string => durationText(getSpanDuration(span, now))
