@@ -8,7 +8,7 @@ describe('the definitions of a Python file', () => {
     expect(Object.fromEntries(listDefinitions(source.join('\r\n')))).toEqual({ pay: 6, Kasse: 2, 'Kasse.zählen': 3 })
   })
 
-  it('are found at any depth, whatever stands between them', () => {
+  it('are found at any depth, whatever stands between them', async () => {
     const other = fc.constantFrom('', '    pass', 'default = 1', '        classes = []', '# class Old:')
     const entry = fc.tuple(fc.nat(3), fc.constantFrom('def', 'async def', 'class'), fc.array(other, { maxLength: 3 }))
     const law = fc.property(fc.array(entry), (entries) => {
@@ -20,6 +20,6 @@ describe('the definitions of a Python file', () => {
       }
       expect(listDefinitions(lines.join('\n'))).toEqual(expected)
     })
-    fc.assert(law, { seed: 1 })
+    await fc.assert(law, { seed: 1 })
   })
 })
