@@ -64,7 +64,7 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   link.attrSet('href', '#')
   link.attrSet(target.attribute, found)
   if (place === undefined) return null
-  return /^L\d/.test(place)
+  return /^L\d+$/.test(place)
     ? pointAtLine(link, found, place.slice(1), targets)
     : pointAtName(link, found, place, targets)
 }
@@ -132,7 +132,7 @@ function pointAtLine(
   { files }: LinkTargets,
 ): { message: string; help: string } | null {
   const last = (getFileText(files, file) ?? '').replace(/\n$/, '').split('\n').length
-  if (!/^\d+$/.test(line) || Number(line) < 1 || Number(line) > last)
+  if (Number(line) < 1 || Number(line) > last)
     return {
       message: `${file} has no line ${line}`,
       help: `It has ${last} lines: write file:${file}#L${last}, or leave #L${line} out.`,

@@ -28,7 +28,7 @@ const FRONT_LINES = lessonFiles()['lesson.md']!.split('Hello')[0]!.split('\n').l
 describe('a link to a function or class', () => {
   const code = {
     'start/orders/main.py': '\nclass Ledger:\n    def store(self): ...\n',
-    'solution/orders/main.py': 'def pay(): ...\n',
+    'solution/orders/main.py': 'def pay(): ...\nclass L2Cache: ...\n',
   }
   const linkTo = (name: string) => parse(lessonFiles(code, { body: `[a](file:orders/main.py#${name})\n` }))
 
@@ -36,6 +36,7 @@ describe('a link to a function or class', () => {
     ['Ledger', 'data-name="Ledger" data-line="2">'],
     ['Ledger.store', 'data-name="Ledger.store" data-line="3">'],
     ['pay', 'data-name="pay">'],
+    ['L2Cache', 'data-name="L2Cache">'],
   ])('can name %s, of the starter or the solution', (name, attributes) => {
     const { lesson, problems } = linkTo(name)
     expect(problems).toEqual([])
