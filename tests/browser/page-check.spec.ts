@@ -13,7 +13,7 @@ test('[D1] an exercise says what it waits for, and what its request got instead'
   await replaceFile(page, 'from fastapi import FastAPI\n\napp = FastAPI()\n')
   const exercise = page.locator('[data-step=run-it]')
   await exercise.getByRole('link', { name: 'order two cups' }).click()
-  await expect(exercise).toContainText('This step waits for “Order two cups” to get 201, but it got 404.', SLOW)
+  await expect(exercise).toContainText('This step is waiting for “Order two cups” to get 201, but it got 404.', SLOW)
   await page.screenshot({ path: info.outputPath('waiting.png') })
 })
 

@@ -10,5 +10,7 @@ export function StepWait({ text, waits }: { text: RefObject<HTMLElement | null>;
   const done = useDoneSteps()
   const wait = waits.find(({ step }) => !done.includes(step))
   const exercise = useExercises(text).get(wait?.step)
-  return wait && exercise && createPortal(<p className={styles.wait}>This step waits for {wait.what}.</p>, exercise)
+  return (
+    wait && exercise && createPortal(<p className={styles.wait}>This step is waiting for {wait.what}.</p>, exercise)
+  )
 }

@@ -1,13 +1,11 @@
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Condition, ConditionOf, FaultPattern } from '../../contract/lesson-steps.ts'
-import { nsToMs } from '../../lib/time.ts'
 import { calledBy, fits, isCall, type Miss } from './step-conditions.ts'
+import { durationText, msText } from './units.ts'
 
 type Names = Pick<Lesson, 'requests' | 'faults'>
 
 const LIFE = { ready: 'be ready', crashed: 'crash', stopped: 'stop', restarted: 'restart' }
-
-const formatSeconds = (ms: number): string => `${Number((ms / 1000).toPrecision(3))} s`
 
 /** [D1] Continues "waits for": what a condition needs, and what has happened instead. */
 export function describeWait(condition: Condition, miss: Miss | undefined, names: Names): string {
@@ -21,14 +19,14 @@ export function describeWait(condition: Condition, miss: Miss | undefined, names
   if (!miss) return `${request} to be sent${during}`
   if (!miss.isDuring)
     return `${request} to be sent${during}, but it was sent without ${faults.length > 1 ? 'them' : 'that fault'}`
-  const took = (gets.within ?? gets.after) === undefined ? '' : ` after ${formatSeconds(nsToMs(miss.took))}`
+  const took = (gets.within ?? gets.after) === undefined ? '' : ` after ${durationText(miss.took)}`
   return `${request} to get ${describeOutcome(gets)}${during}, but it got ${miss.status ?? 'no response'}${took}`
 }
 
 function describeOutcome({ status, within, after }: ConditionOf<'call'>['gets']): string {
   const limits = [
-    ...(after === undefined ? [] : [` after at least ${formatSeconds(after)}`]),
-    ...(within === undefined ? [] : [` within ${formatSeconds(within)}`]),
+    ...(after === undefined ? [] : [` after at least ${msText(after)}`]),
+    ...(within === undefined ? [] : [` within ${msText(within)}`]),
   ]
   return ({ any: 'a response', none: 'no response' }[status] ?? status) + limits.join(' and')
 }

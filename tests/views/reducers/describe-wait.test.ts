@@ -16,7 +16,7 @@ describe('[D1] what a step waits for', () => {
   it.each([
     ['request show-it gets 403', '“Show it” to get 403, but it got 200'],
     ['request show-it gets no response', '“Show it” to get no response, but it got 200'],
-    ['request show-it gets 2xx within 20ms', '“Show it” to get 2xx within 0.02 s, but it got 200 after 0.05 s'],
+    ['request show-it gets 2xx within 20ms', '“Show it” to get 2xx within 20 ms, but it got 200 after 50 ms'],
     ['service orders returns 503', 'a request to orders to get 503, but it got 200'],
     [
       'request show-it gets 200 while fault slow is active',
