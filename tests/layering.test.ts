@@ -101,7 +101,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   // Only the shell imports these, and on demand, so no learner's page loads the editor for lessons.
   'page/authoring': ['authoring', 'course', 'lab', 'page/authoring/stores', 'page/stores', 'page/screens', 'views'],
   'page/authoring/stores': ['authoring', 'course', 'lab', 'lab/reload', 'page/stores', 'views'],
-  authoring: ['checks/defence', 'checks/grade', 'course', 'lab', 'runtime'],
+  authoring: ['checks/defence', 'checks/grade', 'course', 'lab', 'lab/reload', 'runtime', 'views/reducers'],
   node: CORE,
   grading: [...CORE, 'node'],
   publish: [...CORE, 'node', 'grading'],

@@ -9,11 +9,10 @@ import { applyHunks } from '../course/diff/apply-diff.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { compareOutcomes, type EffectComparison } from '../course/review/compare.ts'
 import { runTrials, type Outcome } from '../course/review/trial.ts'
-import { readLab } from '../lab/read-lab.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
-import { runRequest } from '../runtime/run-request.ts'
 import { noCache, type Cache, type CacheResult } from './cache-port.ts'
 import type { LessonHost } from './lesson-host.ts'
+import { requestRun } from './request-run.ts'
 import { getCheckName } from './results.ts'
 import { runChecks } from './run-checks.ts'
 import type { VariantReport } from './variant-report.ts'
@@ -31,11 +30,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
   const proofs = bugs.map(({ bug }) => bug!.proof)
   const seed = lesson.seeds[0] ?? 1
 
-  const runOf = async (files: Files): Promise<RunRequest> => {
-    const { lab, problems } = readLab(files)
-    if (lab === null) throw new Error(problems.map(({ file, message }) => `${file}: ${message}`).join('\n'))
-    return runRequest(files, await host.withPackages(files, lab), seed, lesson.machinesDiffer)
-  }
+  const runOf = (files: Files): Promise<RunRequest> => requestRun(host, lesson, files)
   const keyOf = (run: RunRequest) => ({ lesson: host.id, run: { ...run, runId: '' } })
   const tryOut = async (
     runtime: SandboxRuntime,

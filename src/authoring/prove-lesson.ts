@@ -2,11 +2,14 @@ import type { LoadedLesson } from '../contract/lesson.ts'
 import { checkLesson, isWholeCheck, type CheckOptions, type LessonReport } from './check-lesson.ts'
 import { checkReviews } from './check-reviews.ts'
 import type { LessonHost } from './lesson-host.ts'
+import { checkText } from './text/check-text.ts'
 import type { VariantReport } from './variant-report.ts'
 
 export interface ProofOptions extends CheckOptions {
   /** Check only the pull requests to review. */
   reviews?: boolean
+  /** Check only the text: its links, steps and predictions. */
+  text?: boolean
 }
 
 export interface ProofListener {
@@ -15,27 +18,36 @@ export interface ProofListener {
   drawn?(values: Record<string, string>, index: number, count: number): void
 }
 
-/** Proves all of a lesson, as `faultline check` does: each draw of its values, and then its reviews. */
+/** Proves all of a lesson, as `faultline check` does: its checks, its text, each further draw of its values, and then its reviews. */
 export async function proveLesson(
   host: LessonHost,
   loaded: LoadedLesson,
   options: ProofOptions,
   listener: ProofListener,
 ): Promise<LessonReport> {
-  const withReviews = async (report: LessonReport): Promise<LessonReport> => {
-    for (const running of checkReviews(host, loaded, options.results)) {
-      const review = await running
-      listener.variant(review)
-      report.variants.push(review)
-      report.ok &&= review.ok
+  const add = async (report: LessonReport, running: Promise<VariantReport>[]): Promise<LessonReport> => {
+    for (const promise of running) {
+      const variant = await promise
+      listener.variant(variant)
+      report.variants.push(variant)
+      report.ok &&= variant.ok
     }
     return report
   }
+  const withReviews = (report: LessonReport) => add(report, checkReviews(host, loaded, options.results))
+  const withText = (report: LessonReport, { reports, notes } = checkText(host, loaded, options.results)) =>
+    add({ ...report, notes: [...report.notes, ...notes] }, reports)
   const { id, title } = loaded.lesson
-  if (options.reviews && loaded.problems.length === 0)
-    return withReviews({ id, title, broken: [], variants: [], ok: true, wants: [], notes: [] })
-  const report = await checkLesson(host, loaded, options, listener.variant)
-  if (report.broken.length > 0) return report
+  const empty: LessonReport = { id, title, broken: [], variants: [], ok: true, wants: [], notes: [] }
+  const isSound = loaded.problems.length === 0
+  if (options.text && isSound) return withText(empty)
+  if (options.reviews && isSound) return withReviews(empty)
+  const checking = checkLesson(host, loaded, options, listener.variant)
+  // The text takes the first sandbox that the checks leave free.
+  const text = isSound && isWholeCheck(options) ? checkText(host, loaded, options.results) : undefined
+  const checked = await checking
+  if (checked.broken.length > 0) return checked
+  const report = text ? await withText(checked, text) : checked
   const draws = loaded.variants ?? []
   for (const [i, other] of draws.entries()) {
     if (i === 0) continue

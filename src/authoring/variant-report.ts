@@ -3,7 +3,7 @@ import type { Variant } from './variants.ts'
 
 /** How a starter, a solution or a mutant has fared. */
 export interface VariantReport {
-  kind: Variant['kind'] | 'review'
+  kind: Variant['kind'] | 'review' | 'text'
   name: string
   ok: boolean
   /** The checks could not run. The lesson is broken, which is not the same as a wrong verdict. */

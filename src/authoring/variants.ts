@@ -113,5 +113,10 @@ function variantOf(pathOf: LessonFiles['pathOf'], start: Files, { layers, ...pla
 const sourceOf = ({ kind, name }: Omit<Plan, 'layers'>): string =>
   kind === 'mutant' ? `mutants/${name}/mutant.yaml` : kind === 'step' ? stepDiffPath(name) : 'lesson.md'
 
-export const formatVariantLabel = ({ kind, name }: { kind: Variant['kind'] | 'review'; name: string }): string =>
-  kind === 'mutant' || kind === 'step' || kind === 'review' ? `${kind} ${name}` : name
+export const formatVariantLabel = ({
+  kind,
+  name,
+}: {
+  kind: Variant['kind'] | 'review' | 'text'
+  name: string
+}): string => (kind === 'starter' || kind === 'solution' ? name : `${kind} ${name}`)

@@ -10,6 +10,8 @@ export type Condition = (
   | { on: 'fault'; is: 'armed' | 'cleared'; fault: FaultPattern }
   | { on: 'call'; to: CallPattern; gets: Outcome }
   | { on: 'service'; service: string; is: 'ready' | 'crashed' | 'stopped' | 'restarted' }
+  /** The service has written this text to its output. */
+  | { on: 'log'; service: string; text: string }
   | { on: 'message'; channel: string; is: 'sent' | 'delivered' | 'acknowledged' | 'dead-lettered' }
   /** A kubectl command that has all these words has ended. */
   | { on: 'kubectl'; words: string[]; succeeds: boolean }
@@ -46,6 +48,8 @@ export interface CallPattern {
  */
 export interface Outcome {
   status: string
+  /** JSON that the body must contain: an object with at least these fields, or a list of just these items. */
+  body?: unknown
   within?: number
   after?: number
 }

@@ -5,6 +5,7 @@ import type { HelpStep } from './help.ts'
 import type { Review } from './review.ts'
 import type { SavedFault, SavedRequest } from './saved-actions.ts'
 import type { SittingRules, WrongRepair } from './sitting.ts'
+import type { Cue } from './lesson-script.ts'
 import type { LessonStep, Prediction } from './lesson-steps.ts'
 import type { AdvancedControl, Layout } from './workbench.ts'
 
@@ -173,6 +174,8 @@ export interface LoadedLesson {
   harmless?: HarmlessMutation[]
   /** What mutants are to other lessons, these are to a sitting. */
   wrongRepairs?: WrongRepair[]
+  /** What a learner does who follows its text. */
+  script?: Cue[]
   /** Pull requests against its solution. */
   reviews?: Review[]
   lab: Lab | null

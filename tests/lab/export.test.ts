@@ -180,8 +180,8 @@ describe('a project for one’s own machine', () => {
     expect(milestones).toHaveLength(6)
     for (const { lesson } of milestones) {
       const asked: string[] = []
-      await repositoryFiles(lesson, ({ requests }) => {
-        asked.push(...requests.map(({ url }) => new URL(url).hostname))
+      await repositoryFiles(lesson, (actions) => {
+        asked.push(...actions.flatMap((action) => (action.do === 'send' ? new URL(action.request.url).hostname : [])))
         return Promise.resolve({ id: '', seed: 1, events: [] })
       })
       expect([...new Set(asked)], lesson.id).toEqual(['api'])

@@ -40,6 +40,8 @@ export interface CheckCommand extends CheckOptions {
   toDiffs?: boolean
   /** Check only the reviews. */
   reviews?: boolean
+  /** Check only the text. */
+  text?: boolean
   /** false: run everything, whatever the cache has. */
   cache?: boolean
   /** The folder with withheld checks and seeds. */
@@ -141,7 +143,7 @@ async function checkOne(
       },
     })
     const { withheld, results } = options
-    if (report.ok && isWholeCheck(options) && !options.reviews && !loaded.lesson.sitting)
+    if (report.ok && isWholeCheck(options) && !options.reviews && !options.text && !loaded.lesson.sitting)
       report.notes.push(...(await checkDefence(host, loaded.lesson, await readDefender(), results)))
     if (withheld && report.broken.length === 0) {
       // The grader has a sandbox of its own, and waits for its turn so that --jobs holds.

@@ -45,6 +45,21 @@ export function addAuthoringCommands(program: Command, done: Done): void {
         'withheld',
       ]),
     )
+    .addOption(
+      new Option('--text', 'check only the text: follow its links, and run its exercises and predictions').conflicts([
+        'mutant',
+        'solution',
+        'steps',
+        'reviews',
+        'only',
+        'withheld',
+        'seeds',
+        'quick',
+        'namedChecks',
+        'learner',
+        'fix',
+      ]),
+    )
     .option('--quick', 'check each step and mutant on one random seed, which is faster')
     .addOption(
       new Option('--named-checks', 'run only the checks that each mutant names, on one seed').conflicts([

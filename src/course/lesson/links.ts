@@ -43,6 +43,11 @@ interface Target {
 export function rewriteLink(link: Token, targets: LinkTargets): { message: string; help: string } | null {
   const href = String(link.attrGet('href'))
   if (href.startsWith('lesson:')) return rewriteToLesson(link, percentDecode(href.slice(7)), targets)
+  if (href.startsWith('do:')) {
+    // The learner does it by hand, so only the words remain.
+    Object.assign(link, { hidden: true, meta: { byHand: percentDecode(href.slice(3)) } })
+    return null
+  }
   if (href.startsWith('kubectl:')) return rewriteKubectl(link, percentDecode(href.slice(8)), targets)
   const match = /^(panel|fault|request|file):(.*)$/.exec(href)
   if (!match) return rewriteOutside(link, href)
@@ -68,6 +73,9 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
     ? pointAtLine(link, found, place.slice(1), targets)
     : pointAtName(link, found, place, targets)
 }
+
+/** [D60] Returns the actions of a do: link, as they are written. */
+export const getHandActions = ({ meta }: Token): string | undefined => (meta as { byHand?: string } | null)?.byHand
 
 /** [D9] Accepts every name of a lesson (lesson-names.ts). Of a link to one that is left out, only the text remains. */
 function rewriteToLesson(
@@ -185,7 +193,7 @@ function rewriteOutside(link: Token, href: string): { message: string; help: str
   if (!/^https:\/\//.test(href)) {
     return {
       message: `the link ${href} is not supported in a lesson`,
-      help: 'Use https://..., #section, lesson:, panel:, fault:, request:, file: or kubectl:.',
+      help: 'Use https://..., #section, lesson:, panel:, fault:, request:, file:, kubectl: or do:.',
     }
   }
   link.attrSet('target', '_blank')

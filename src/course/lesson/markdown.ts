@@ -1,5 +1,6 @@
 import createMarkdownIt, { type MarkdownIt } from 'markdown-it'
 import type { ProseSection } from '../../contract/lesson.ts'
+import type { Cue } from '../../contract/lesson-script.ts'
 import type { LessonStep, Prediction } from '../../contract/lesson-steps.ts'
 import { useChoices } from './quiz-options.ts'
 import { useContainers } from './markdown-containers.ts'
@@ -10,6 +11,7 @@ import { checkInvariants, useInvariants } from './invariants.ts'
 import { readPredictions } from './predictions.ts'
 import type { ProseOptions } from './prose-options.ts'
 import { checkProse } from './prose-problems.ts'
+import { readScript } from './script.ts'
 import { splitIntoSections } from './sections.ts'
 import { readSteps } from './steps.ts'
 import { useScrollingTables } from './tables.ts'
@@ -20,6 +22,7 @@ export interface Prose {
   prose: ProseSection[]
   steps: LessonStep[]
   predictions: Prediction[]
+  script: Cue[]
 }
 
 /**
@@ -60,7 +63,7 @@ export function renderProse(body: string, options: ProseOptions): Prose {
       },
     }
   })
-  return { prose, steps, predictions }
+  return { prose, steps, predictions, script: readScript(tokens, options) }
 }
 
 export function createMarkdown(extras: MarkdownExtras): MarkdownIt {

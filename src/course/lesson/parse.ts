@@ -101,7 +101,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     services: (milestone ? readLab(overlay(start, solution)).lab : lab)?.services.map(({ name }) => name) ?? [],
   }
   const inText = createList()
-  const { prose, predictions, ...text } = renderProse(front.body, {
+  const { prose, predictions, script, ...text } = renderProse(front.body, {
     title,
     file: 'lesson.md',
     line: front.bodyLine,
@@ -162,6 +162,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   return {
     lesson,
     mutants,
+    script,
     lab,
     problems,
     fatal: problems.filter((problem) => !inText.includes(problem) && !inMutants.includes(problem)),

@@ -30,8 +30,9 @@ type ClusterSubject = 'kubectl' | 'deployment' | 'pod'
 /** Examples of each kind, for the help. */
 const FORMS: Record<Subject, string> = {
   fault: '`fault NAME is active`, or `is cleared`',
-  request: '`request NAME gets 200`, `gets 5xx` or `gets no response`, each also with `within 1s` or `after 3s`',
-  service: '`service NAME returns 503`, `is ready`, `crashes`, `stops` or `restarts`',
+  request:
+    '`request NAME gets 200`, `gets 5xx`, `gets 200 with {"paid": true}` or `gets no response`, each also with `within 1s` or `after 3s`',
+  service: '`service NAME returns 503`, `logs "TEXT"`, `is ready`, `crashes`, `stops` or `restarts`',
   message: '`message CHANNEL is sent`, `delivered`, `acknowledged` or `dead-lettered`',
   file: '`file PATH is edited`',
   check: '`check test_NAME passes`, or `checks pass`',
@@ -77,11 +78,12 @@ const MAX_LENGTH = 500
 export function readCondition(text: string, targets: ConditionTargets, about?: SavedRequest): Condition {
   if (text.length > MAX_LENGTH)
     throw new WrongCondition(`this condition has more than ${MAX_LENGTH} characters`, 'Write several `when:` lines.')
-  const [said = '', ...whiles] = wordsOf(text)
+  const { rest, literal } = takeLiteral(text)
+  const [said = '', ...whiles] = wordsOf(rest)
     .join(' ')
     .replace(/[.,;]$/, '')
     .split(/ while /i)
-  const condition = readMain(said, targets, about)
+  const condition = withLiteral(readMain(said, targets, about), literal)
   if (whiles.length === 0) return condition
   const active = whiles
     .flatMap((clause) => clause.split(/ and /i))
@@ -98,6 +100,28 @@ export function readCondition(text: string, targets: ConditionTargets, about?: S
       )
     })
   return { ...condition, while: active }
+}
+
+/** Takes out the text after `logs`, or the JSON that a response must contain, because their words mean nothing here. */
+function takeLiteral(text: string): { rest: string; literal?: string } {
+  const logged = /(?<= logs )(["'“`])(.+)["'”`]/.exec(text)
+  const json = logged ? null : /(?<=\s)`?([{[].*[}\]])`?(?=[\s.,;]|$)/.exec(text)
+  const found = logged ?? json
+  return found ? { rest: text.replace(found[0], ' '), literal: found.at(-1)! } : { rest: text }
+}
+
+function withLiteral(condition: Condition, literal: string | undefined): Condition {
+  if (condition.on === 'log' && literal === undefined)
+    throw new WrongCondition('`logs` needs a text in quotes', 'Write `service orders logs "payment failed"`.')
+  if (literal === undefined) return condition
+  if (condition.on === 'log') return { ...condition, text: literal }
+  if (condition.on !== 'call' || condition.gets.status === 'none')
+    throw new WrongCondition(`only a response can contain \`${literal}\``, `Write ${FORMS.request}.`)
+  try {
+    return { ...condition, gets: { ...condition.gets, body: JSON.parse(literal) as unknown } }
+  } catch {
+    throw new WrongCondition(`\`${literal}\` is not JSON`, 'Put names and strings in double quotes: `{"paid": true}`.')
+  }
 }
 
 const wordsOf = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '')
@@ -154,6 +178,8 @@ const readers: Record<Subject, (words: string[], targets: ConditionTargets) => C
   service(words, { services }) {
     const { name, rest } = take(words, services, 'service')
     const [first = ''] = rest.filter(isWord)
+    if (rest.join(' ').toLowerCase() === 'logs') return { on: 'log', service: name, text: '' }
+    if (first.toLowerCase() === 'logs') throw wrongRest(rest, 'service')
     const is = LIFE[stem(first)]
     if (is !== undefined && rest.filter(isWord).length === 1) return { on: 'service', service: name, is }
     return { on: 'call', to: { service: name }, gets: outcomeOf(rest, 'service') }
@@ -262,17 +288,20 @@ const UNITS: Record<string, number> = {
   minutes: 60_000,
 }
 
+/** Parses `3s` or `1.5 minutes` into ms. */
+export function readDuration(text: string): number | null {
+  const [, number, unit = ''] = /^(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(text.toLowerCase()) ?? []
+  return Object.hasOwn(UNITS, unit) ? Number(number) * UNITS[unit]! : null
+}
+
 function limitsOf(text: string, words: string[], subject: Subject): Pick<Outcome, 'within' | 'after'> {
   const limits: Pick<Outcome, 'within' | 'after'> = {}
-  const left = text.replace(
-    /(within|after) (\d+(?:\.\d+)?) ?([a-z]+)\b/g,
-    (whole, which: 'within' | 'after', number: string, unit: string) => {
-      const ms = UNITS[unit]
-      if (ms === undefined) return whole
-      limits[which] = Number(number) * ms
-      return ''
-    },
-  )
+  const left = text.replace(/(within|after) ([\d.]+ ?[a-z]+)\b/g, (whole, which: 'within' | 'after', time: string) => {
+    const ms = readDuration(time)
+    if (ms === null) return whole
+    limits[which] = ms
+    return ''
+  })
   if (/[^\s]/.test(left.replaceAll(' and ', ''))) throw wrongRest(words, subject)
   return limits
 }

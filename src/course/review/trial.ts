@@ -92,6 +92,8 @@ export interface TrialOptions {
   judge?: string | undefined
   /** Asked about each outcome in the order of the trials. Once it is true, the rest are left out. */
   until?(outcome: Outcome, number: number): boolean
+  /** Receives the whole log of each trial, with the id of its check. */
+  onLog?(id: string, log: readonly LabEvent[]): void
   /** Receives the events of each step of a trial. */
   onEvents?(number: number, steps: LabEvent[][]): void
 }
@@ -101,15 +103,16 @@ export async function runTrials(
   runtime: Pick<SandboxRuntime, 'check'>,
   run: RunRequest,
   trials: readonly (readonly Action[])[],
-  { world, judge = NO_GOAL, until, onEvents }: TrialOptions = {},
+  { world, judge = NO_GOAL, until, onLog, onEvents }: TrialOptions = {},
 ): Promise<Outcome[]> {
   const messages = new Map<string, string>()
   const ended = new Map<number, Outcome>()
   const outcomes: Outcome[] = []
   const enough = new AbortController()
-  const onLog = (id: string, _seed: number, log: readonly LabEvent[]): void => {
+  const readLog = (id: string, _seed: number, log: readonly LabEvent[]): void => {
     const [, number, moments, evidence = ''] = ENDED.exec(messages.get(id) ?? '') ?? []
     if (moments === undefined) return
+    onLog?.(id, log)
     const times = moments.split(' ').map((ms) => Number(ms) * 1e6)
     const upTo = times.slice(1).map((end) => log.filter(({ t }) => t <= end))
     const during = upTo.map((events, i) => events.filter(({ t }) => t > times[i]!))
@@ -131,7 +134,7 @@ export async function runTrials(
   const verdict = await runtime
     .check(
       { run, checks: { 'checks/test_trial.py': check, 'checks/goal.py': judge }, seeds: [run.seed] },
-      { signal: enough.signal, result: ({ id, message }) => void messages.set(id, message), log: onLog },
+      { signal: enough.signal, result: ({ id, message }) => void messages.set(id, message), log: readLog },
       world,
     )
     .catch((error: unknown) => {

@@ -1,6 +1,6 @@
 import { isManifest } from '../../contract/cluster-files.ts'
 import { copiesFile, mountsFile } from '../../contract/container.ts'
-import { computeFileEdits, type FileEdits, type Files } from '../../contract/files.ts'
+import { applyEdits, computeFileEdits, isSameContent, type FileEdits, type Files } from '../../contract/files.ts'
 import { definesLab, listProcessNames, getServerSystem, type Lab, type LabService } from '../../contract/lab.ts'
 
 /** Files that a lab writes itself, or that are meant for people. No process reads them while it runs. */
@@ -33,6 +33,15 @@ export function editsForCluster(lab: Lab, known: Readonly<Files>, files: Readonl
         !lab.services.some((service) => !service.workload && holds(service, path))))
   return Object.fromEntries(Object.entries(computeFileEdits(known, files)).filter(([path]) => isWanted(path)))
 }
+
+/** Whether edits take effect only with the next run. A cluster can take its manifests and Dockerfiles without one. */
+export const needsNewRun = (lab: Lab | null, known: Readonly<Files>, files: Readonly<Files>): boolean =>
+  !defineSameLab(lab?.cluster ? applyEdits(known, editsForCluster(lab, known, files)) : known, files)
+
+export const defineSameLab = (one: Readonly<Files>, other: Readonly<Files>): boolean =>
+  Object.keys({ ...one, ...other }).every(
+    (path) => !definesLab(path, one, other) || isSameContent(one[path], other[path]),
+  )
 
 function holds(service: LabService, path: string): boolean {
   if (service.function) return mountsFile(service, path) || copiesFile(service, path)

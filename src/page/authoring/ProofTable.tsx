@@ -23,6 +23,7 @@ const TITLES: Record<Row['kind'], (name: string) => string> = {
   step: (name) => `Step: ${name}`,
   solution: (name) => (name === 'solution' ? 'Solution' : `Solution: ${name}`),
   mutant: (name) => `Mutant: ${name}`,
+  text: (name) => `Text: ${name}`,
   review: (name) => `Review: ${name}`,
   withheld: () => 'Withheld checks',
 }

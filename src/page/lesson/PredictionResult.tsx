@@ -2,8 +2,9 @@ import { Crosshair } from 'lucide-react'
 import type { Prediction } from '../../contract/lesson-steps.ts'
 import { escapeBidi } from '../../lib/escape-bidi.ts'
 import { logKey, useLessonStores } from '../lab/index.ts'
-import type { TrialLog } from '../lab/stores/trial-run.ts'
-import { clockText, durationText, statusText, withSeconds } from '../../views/reducers/index.ts'
+import type { TrialLog } from '../../course/review/trial-log.ts'
+import { clockText } from '../../views/reducers/index.ts'
+import { describeEnding } from '../../views/reducers/prediction.ts'
 import type { LabEvent } from '../shared/stores/contract.ts'
 import { Button, InlineCode, Mark } from '../design/index.ts'
 
@@ -23,7 +24,7 @@ export function PredictionResult({ prediction, result }: { prediction: Predictio
       </p>
     )
   const { happened, choice, tried } = result
-  const end = endOf(tried.events)
+  const end = describeEnding(tried.events)
   return (
     <>
       <p>
@@ -74,31 +75,4 @@ function ShowMoment({
       Show the moment, {clockText(at)}
     </Button>
   )
-}
-
-const MAX_BODY_LENGTH = 160
-
-/** Describes how the last request ended. */
-function endOf(events: readonly LabEvent[]): { event: LabEvent; says: string; body: string } | null {
-  const event = events.findLast((earlier) =>
-    earlier.kind === 'http.response' || earlier.kind === 'http.failed' || earlier.kind === 'client.failed'
-      ? earlier.request !== undefined
-      : false,
-  )
-  if (event?.kind !== 'http.response' && event?.kind !== 'http.failed' && event?.kind !== 'client.failed') return null
-  const sent = events.find(
-    (earlier) =>
-      earlier.kind === 'command' && earlier.command.type === 'http' && earlier.command.request.id === event.request,
-  )
-  const after = sent === undefined ? '' : ` after ${durationText(event.t - sent.t)}`
-  if (event.kind !== 'http.response')
-    return { event, says: `There was no response${after}: ${withSeconds(event.error)}.`, body: '' }
-  const status = statusText(event.status)
-  // The body of a server error often only repeats the status.
-  const text = status.endsWith(event.body.text) ? '' : event.body.text
-  return {
-    event,
-    says: `${event.to} returned ${status}${after}.`,
-    body: text.length > MAX_BODY_LENGTH ? `${text.slice(0, MAX_BODY_LENGTH)}…` : text,
-  }
 }

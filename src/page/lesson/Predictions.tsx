@@ -3,7 +3,8 @@ import { createPortal } from 'react-dom'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { useLesson, useLessonStores, type LessonStores } from '../lab/index.ts'
 import type { Prediction } from '../../contract/lesson-steps.ts'
-import { metConditions } from '../../views/reducers/index.ts'
+import { listPredictionActions } from '../../course/review/trial-log.ts'
+import { findTrueAnswer } from '../../views/reducers/prediction.ts'
 import { PredictionResult, type Result } from './PredictionResult.tsx'
 
 /** The answer that the learner chose. Each click creates a new object. */
@@ -51,18 +52,8 @@ const boxOf = (text: HTMLElement | null, number: number): Element | null =>
 async function tryIt(prediction: Prediction, choice: number, { tryOut, lesson }: LessonStores): Promise<Result> {
   if (tryOut === undefined)
     throw new Error('This run is someone else’s. Open the lesson itself to test this prediction on your own files.')
-  const saved = <T extends { name: string }>(names: string[], all: T[]): T[] =>
-    names.flatMap((name) => all.find((one) => one.name === name) ?? [])
-  const tried = await tryOut({
-    faults: saved(prediction.faults, lesson.faults),
-    requests: saved(prediction.requests, lesson.requests),
-  })
-  const met = prediction.choices.map(({ when }) => {
-    const reducer = metConditions(when)
-    return reducer.apply(reducer.create(), tried.events).met.size === when.length
-  })
-  const happened = met.indexOf(true)
-  return { state: 'done', choice, happened: happened < 0 ? null : happened, tried }
+  const tried = await tryOut(listPredictionActions(prediction, lesson))
+  return { state: 'done', choice, happened: findTrueAnswer(prediction.choices, tried.events), tried }
 }
 
 function mark(box: Element | null, result: Result): void {

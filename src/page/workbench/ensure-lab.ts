@@ -1,4 +1,5 @@
 import type { SavedRequest } from '../../contract/lesson.ts'
+import { fillRequest } from '../../views/reducers/fill-request.ts'
 import { isStarting, isLive, type LessonStores } from '../lab/index.ts'
 import { runAgain } from './commands/run-commands.ts'
 import { plainToast, toast, persistentToast } from '../design/index.ts'
@@ -14,7 +15,9 @@ function startIfDown({ run }: Stores): void {
 
 /** Sends a request into the running lab, whatever state its service is in. */
 export function sendNow({ run, ui }: Pick<LessonStores, 'run' | 'ui'>, saved: SavedRequest): void {
-  const { name: _name, times, ...request } = saved
+  const { request: filled, missing } = fillRequest(saved, run.getState().events)
+  const { name: _name, times, ...request } = filled
+  if (missing.length > 0) plainToast(`No earlier response has “${missing[0]}”, so it was not filled in.`)
   ui.getState().setSending(saved, false)
   const id = run.getState().request(request, times)
   if (id) ui.setState({ sending: { request: saved, isQueued: false, sent: { id, runId: run.getState().runId } } })

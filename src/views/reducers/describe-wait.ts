@@ -1,5 +1,7 @@
 import type { Lesson } from '../../contract/lesson.ts'
-import type { Condition, ConditionOf, FaultPattern } from '../../contract/lesson-steps.ts'
+import type { Condition, FaultPattern, Outcome } from '../../contract/lesson-steps.ts'
+import { isRecord } from '../../lib/is-record.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import { calledBy, fits, isCall, type Miss } from './step-conditions.ts'
 import { durationText, msText } from './units.ts'
 
@@ -19,16 +21,27 @@ export function describeWait(condition: Condition, miss: Miss | undefined, names
   if (!miss) return `${request} to be sent${during}`
   if (!miss.isDuring)
     return `${request} to be sent${during}, but it was sent without ${faults.length > 1 ? 'them' : 'that fault'}`
-  const took = (gets.within ?? gets.after) === undefined ? '' : ` after ${durationText(miss.took)}`
-  return `${request} to get ${describeOutcome(gets)}${during}, but it got ${miss.status ?? 'no response'}${took}`
+  return `${request} to get ${describeOutcome(gets)}${during}, but it got ${describeMiss(gets, miss)}`
 }
 
-function describeOutcome({ status, within, after }: ConditionOf<'call'>['gets']): string {
+/** Mentions only what the condition asks about. */
+function describeMiss(gets: Outcome, { status, body, took }: Miss): string {
+  const time = (gets.within ?? gets.after) === undefined ? '' : ` after ${durationText(took)}`
+  if (gets.body === undefined || status === null) return `${status ?? 'no response'}${time}`
+  const got = parseJson(body)
+  const asked = isRecord(got) && isRecord(gets.body) ? Object.keys(gets.body).filter((key) => key in got) : []
+  const shown =
+    asked.length > 0 ? JSON.stringify(Object.fromEntries(asked.map((key) => [key, Object(got)[key]]))) : body
+  return `${status} with ${shown.replace(/(?<=^.{120}).+/s, '…') || 'an empty body'}${time}`
+}
+
+function describeOutcome({ status, body, within, after }: Outcome): string {
   const limits = [
     ...(after === undefined ? [] : [` after at least ${msText(after)}`]),
     ...(within === undefined ? [] : [` within ${msText(within)}`]),
   ]
-  return ({ any: 'a response', none: 'no response' }[status] ?? status) + limits.join(' and')
+  const fields = body === undefined ? '' : ` with ${JSON.stringify(body)}`
+  return ({ any: 'a response', none: 'no response' }[status] ?? status) + fields + limits.join(' and')
 }
 
 function nameFault(pattern: FaultPattern, { faults }: Names): string {
@@ -41,6 +54,8 @@ function describeEvent(condition: Exclude<Condition, { on: 'call' }>, names: Nam
       return `the fault ${nameFault(condition.fault, names)} to be ${condition.is === 'armed' ? 'injected' : 'cleared'}`
     case 'service':
       return `${condition.service} to ${LIFE[condition.is]}`
+    case 'log':
+      return `${condition.service} to log “${condition.text}”`
     case 'message':
       return `a message on ${condition.channel} to be ${condition.is}`
     case 'kubectl':

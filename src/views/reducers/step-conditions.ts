@@ -1,8 +1,11 @@
 import type { HttpRequest } from '../../contract/commands.ts'
 import type { EventOf } from '../../contract/events.ts'
 import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/lesson-steps.ts'
+import { isRecord } from '../../lib/is-record.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import { MS, type Ns } from '../../lib/time.ts'
 import { faults, type FaultsView, type FaultView } from './faults.ts'
+import { fitsTemplate } from './fill-request.ts'
 import { reducer, type View } from './reducer.ts'
 
 interface Call {
@@ -14,6 +17,7 @@ interface Call {
 /** What came of a request that has not met its condition. `status` is null if there was no response. */
 export interface Miss {
   status: number | null
+  body: string
   took: Ns
   isDuring: boolean
 }
@@ -59,14 +63,15 @@ export const metConditions = (conditions: readonly Condition[]) =>
         for (const [i, condition] of conditions.entries())
           if (condition.on === on && isMet(condition as ConditionOf<K>) && isDuring(i)) state.met.add(i)
       }
-      const settle = (key: number | string, status: number | null): void => {
+      const settle = (key: number | string, status: number | null, body = ''): void => {
         const call = state.calls.get(key)
         if (call === undefined) return
         state.calls.delete(key)
-        const took = event.t - call.sent
-        for (const { i, isDuring } of call.fits)
-          if (isDuring && isOutcome((conditions[i] as ConditionOf<'call'>).gets, status, took)) state.met.add(i)
-          else state.misses.set(i, { status, took, isDuring })
+        for (const { i, isDuring } of call.fits) {
+          const got = { status, body, took: event.t - call.sent, isDuring }
+          if (isDuring && isOutcome((conditions[i] as ConditionOf<'call'>).gets, got)) state.met.add(i)
+          else state.misses.set(i, got)
+        }
       }
       // A fault counts if it was active when the request was sent, because learners may clear it while they wait for
       // the response.
@@ -96,6 +101,9 @@ export const metConditions = (conditions: readonly Condition[]) =>
         case 'process.ready':
         case 'process.exit':
           return each('service', ({ service, is }) => isNamed(state, service, event.process) && is === lifeOf(event))
+        case 'stdout':
+        case 'stderr':
+          return each('log', ({ service, text }) => isNamed(state, service, event.process) && event.text.includes(text))
         case 'command':
           if (event.command.type === 'http')
             state.calls.set(event.command.request.id, { sent: event.t, fits: fitting(calledBy(event.command.request)) })
@@ -128,7 +136,7 @@ export const metConditions = (conditions: readonly Condition[]) =>
           return
         }
         case 'http.response':
-          return settle(event.exchange, event.status)
+          return settle(event.exchange, event.status, event.body.text)
         case 'http.failed':
           if (event.request !== undefined) settle(event.request, null)
           return settle(event.exchange, null)
@@ -169,21 +177,34 @@ export function calledBy({ method, url, body }: Pick<HttpRequest, 'method' | 'ur
 export const isCall = (wanted: CallPattern, request: Required<CallPattern>): boolean =>
   wanted.service === request.service &&
   (wanted.method ?? request.method) === request.method &&
-  (wanted.path ?? request.path) === request.path &&
+  (wanted.path === undefined || samePath(wanted.path, request.path)) &&
   (wanted.body === undefined || sameBody(wanted.body, request.body))
 
-/** Two JSON texts may differ in their layout. */
-const sameBody = (one: string, other: string): boolean =>
-  one === other || one.replace(/\s+/g, '') === other.replace(/\s+/g, '')
+/** A placeholder stands for no more than one segment. */
+const samePath = (wanted: string, path: string): boolean =>
+  fitsTemplate(wanted, path) && wanted.split('/').length === path.split('/').length
 
-function isOutcome({ status, within, after }: Outcome, got: number | null, took: Ns): boolean {
+/** Two JSON texts may differ in their layout. */
+const sameBody = (wanted: string, body: string): boolean =>
+  fitsTemplate(wanted.replace(/\s+/g, ''), body.replace(/\s+/g, ''))
+
+function contains(value: unknown, wanted: unknown): boolean {
+  if (typeof wanted !== 'object' || wanted === null) return value === wanted
+  const isSameKind = Array.isArray(wanted) ? Array.isArray(value) && value.length === wanted.length : isRecord(value)
+  return (
+    isSameKind && Object.entries(wanted).every(([key, one]) => contains((value as Record<string, unknown>)[key], one))
+  )
+}
+
+function isOutcome({ status, body, within, after }: Outcome, { status: got, body: text, took }: Miss): boolean {
   const isStatus =
     status === 'any'
       ? got !== null
       : status === 'none'
         ? got === null
         : got !== null && new RegExp(`^${status.replaceAll('x', '\\d')}$`).test(String(got))
-  return isStatus && took <= (within ?? Infinity) * MS && took >= (after ?? 0) * MS
+  const isInTime = took <= (within ?? Infinity) * MS && took >= (after ?? 0) * MS
+  return isStatus && isInTime && (body === undefined || contains(parseJson(text), body))
 }
 
 const isNamed = ({ services }: ConditionsView, name: string, process: string): boolean =>

@@ -113,7 +113,7 @@ export function openOwnRun<Ports extends LabPorts>(
     checks,
     ui,
     experiments: ports.experiments && laterExperiments(workspace, run.store, ports.experiments),
-    tryOut: async (trial) => (await import('./trial-run.ts')).tryOut(trial, lesson, files(), own),
+    tryOut: async (actions) => (await import('./trial-run.ts')).tryOut(actions, lesson, files(), own),
     mayRunAhead: () => preparation() === 'run',
     dispose() {
       for (const stop of unsubscribe) stop()

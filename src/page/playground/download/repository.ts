@@ -1,3 +1,4 @@
+import { toSendAction } from '../../../course/review/trial-log.ts'
 import { buildArchitectureDiagram } from '../../../views/reducers/architecture.ts'
 import type { Files, Lesson } from '../../shared/stores/contract.ts'
 import type { TrialRunner } from '../../lab/stores/trial-run.ts'
@@ -11,7 +12,7 @@ export async function repositoryFiles({ requests: saved, start }: Lesson, tryOut
   // A lesson also lets the learner look into its partners, such as the payment provider. No client of the system does.
   const partners = Object.keys(start).flatMap((path) => /^partners\/([^/]+)\//.exec(path)?.[1] ?? [])
   const requests = saved.filter(({ url }) => !partners.includes(/^\w+:\/\/([^/:]*)/.exec(url)?.[1] ?? ''))
-  const { events } = await tryOut({ faults: [], requests, settle: SETTLE })
+  const { events } = await tryOut([...requests.map(toSendAction), { do: 'wait', seconds: SETTLE }])
   const text = `# Architecture
 
 This diagram was drawn from a run of the services, so it shows the traffic that really occurred. Solid arrows are calls,

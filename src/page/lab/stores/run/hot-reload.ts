@@ -1,7 +1,6 @@
 import type { KubectlCommand } from '../../../../contract/cluster.ts'
-import { definesLab, isSameContent } from '../../../shared/stores/contract.ts'
-import { applyEdits, type ProjectFiles } from '../../../shared/stores/files.ts'
-import { editsForCluster } from '../../../../lab/reload/affected-services.ts'
+import { applyEdits } from '../../../shared/stores/files.ts'
+import { defineSameLab, editsForCluster, needsNewRun } from '../../../../lab/reload/affected-services.ts'
 import type { RunContext } from './context.ts'
 import { createReload } from './reload-progress.ts'
 import { readValidLab } from './request.ts'
@@ -30,12 +29,10 @@ export class HotReload {
     void this.readLab().catch(() => {})
     if (current.run === null) return
     const [{ lab }, { deployed }, files] = [get(), current, inputs.files()]
-    // A cluster can take its manifests and Dockerfiles without a new run.
-    const reachable = lab?.cluster ? applyEdits(deployed, editsForCluster(lab, deployed, files)) : deployed
     this.cancel()
     loadRestart().catch(() => {})
     this.#reloadLater()
-    set({ stale: !defineSameLab(reachable, files), reload: 'pending' })
+    set({ stale: needsNewRun(lab, deployed, files), reload: 'pending' })
   }
 
   #reloadLater(): void {
@@ -87,8 +84,3 @@ export class HotReload {
     return Object.keys(files).length === 0 ? command : { ...command, files }
   }
 }
-
-const defineSameLab = (one: ProjectFiles, other: ProjectFiles): boolean =>
-  Object.keys({ ...one, ...other }).every(
-    (path) => !definesLab(path, one, other) || isSameContent(one[path], other[path]),
-  )

@@ -1,0 +1,99 @@
+import type { Files } from '../../contract/files.ts'
+import type { LoadedLesson } from '../../contract/lesson.ts'
+import type { CueOf } from '../../contract/lesson-script.ts'
+import type { RunRequest } from '../../contract/run.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
+import type { SandboxRuntime } from '../../contract/runtime.ts'
+import { formatProblem } from '../../contract/usage-error.ts'
+import { listPredictionActions, runForLog } from '../../course/review/trial-log.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { plural } from '../../lib/plural.ts'
+import { noCache, type Cache } from '../cache-port.ts'
+import type { LessonHost } from '../lesson-host.ts'
+import { requestRun } from '../request-run.ts'
+import type { VariantReport } from '../variant-report.ts'
+import { checkLinks } from './check-links.ts'
+import { HeldRun } from './held-run.ts'
+import { judgePrediction } from './judge-prediction.ts'
+import { planMoves, type Mistake } from './moves.ts'
+import { playSteps } from './play-steps.ts'
+
+interface Judgement {
+  summary: string
+  mistakes: Mistake[]
+}
+
+/** Rewording the text changes no run. */
+const WORDING = new Set(['line', 'lines', 'link'])
+
+/** [D60] Plays a lesson's text on its first seed: its links, its steps and its predictions. */
+export function checkText(
+  host: LessonHost,
+  { lesson, script = [] }: LoadedLesson,
+  cache: Cache = noCache,
+): { reports: Promise<VariantReport>[]; notes: string[] } {
+  const { moves, mistakes: inEdits } = planMoves(lesson, script)
+  const format = (mistake: Mistake): string => formatProblem({ ...mistake, file: host.pathOf('lesson.md'), key: '' })
+  // In the page's lab, machines always differ.
+  const runOf = (files: Files): Promise<RunRequest> => requestRun(host, { ...lesson, machinesDiffer: true }, files)
+
+  function report(name: string, { summary, mistakes }: Judgement): VariantReport {
+    const problems = mistakes.toSorted((a, b) => a.line - b.line).map(format)
+    const ok = problems.length === 0
+    return { kind: 'text', name, ok, broken: false, summary, problems, points: 0, pointsMax: 0, wallMs: 0, results: [] }
+  }
+
+  /** Only a run without mistakes is kept, so no kept result has a line that may have moved. */
+  const inSandbox = (
+    name: string,
+    inputs: object,
+    judge: (runtime: SandboxRuntime, world: OutsideWorld | null) => Promise<Judgement>,
+  ): Promise<VariantReport> =>
+    host
+      .inSandbox(async (runtime) => {
+        const started = performance.now()
+        const run = { ...(await runOf({ ...lesson.start, ...lesson.solution })), runId: '' }
+        const text = JSON.stringify(inputs, (key, value: unknown) => (WORDING.has(key) ? undefined : value))
+        const found = await cache({ lesson: host.id, run, text }, host.world, (world) => judge(runtime, world))
+        if (found.value.mistakes.length === 0) found.keep()
+        return { ...report(name, found.value), wallMs: Math.round(performance.now() - started), cached: found.isCached }
+      })
+      .catch((error: unknown) => ({
+        ...report(name, { summary: 'could not be checked', mistakes: [] }),
+        ok: false,
+        broken: true,
+        problems: [getErrorMessage(error)],
+      }))
+
+  const steps = lesson.steps ?? []
+  const reports: Promise<VariantReport>[] = []
+  const links = checkLinks(lesson, moves)
+  if (links.mistakes.length > 0)
+    reports.push(Promise.resolve(report('links', { summary: 'not all lead where they say', mistakes: links.mistakes })))
+  if (steps.length > 0 || moves.some(({ act }) => act))
+    reports.push(
+      inSandbox('exercises', { script, steps, start: moves[0]?.files }, async (runtime, world) => {
+        const stage = new HeldRun(runtime, runOf, world)
+        const mistakes = [...inEdits, ...(await playSteps(stage, lesson, moves).finally(() => stage.stop()))]
+        const summary =
+          mistakes.length > 0 ? 'the text cannot be followed' : `following it ticks ${plural(steps.length, 'exercise')}`
+        return { summary, mistakes }
+      }),
+    )
+  for (const { cue, files } of moves) if (cue.is === 'prediction') reports.push(checkPrediction(cue, files))
+  return { reports, notes: links.notes.map(format) }
+
+  function checkPrediction(cue: CueOf<'prediction'>, files: Files): Promise<VariantReport> {
+    const prediction = lesson.predictions![cue.prediction]!
+    const actions = listPredictionActions(prediction, lesson)
+    return inSandbox(
+      `prediction ${cue.prediction + 1}`,
+      { cue, prediction, actions, files },
+      async (runtime, world) => {
+        const { events } = await runForLog(runtime, await runOf(files), actions, world ?? undefined)
+        const { outcome, mistakes } = judgePrediction(prediction, cue, events)
+        return { summary: outcome, mistakes }
+      },
+    )
+  }
+}
