@@ -7,6 +7,7 @@ import { REDOC } from './tools/redoc.ts'
 import { byIsolation } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
+import { gzipped } from './tools/vite/gzipped.ts'
 import { launcher } from './tools/vite/launcher.ts'
 import { lessons } from './tools/vite/lessons.ts'
 import { oneLanguage } from './tools/vite/one-language.ts'
@@ -42,12 +43,13 @@ const groups = (
     // The first panels share these with later ones, so each would be a tiny file of its own.
     [
       'reducers',
-      /(views[\\/]reducers[\\/](fault-text|request-lanes|status|timeline|topology)\.ts|map[\\/]((workload|expected-links)\.ts|ServiceMap\.module\.css))$/,
+      /(views[\\/]reducers[\\/](fault-text|response-status|timeline-view|topology-view)\.ts|map[\\/]((workload|expected-links)\.ts|ServiceMap\.module\.css))$/,
     ],
     [
       'panel-parts',
-      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
+      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|timebar[\\/]scale|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
     ],
+    ['run-code', /timebar[\\/]run-code\.ts$/],
     [
       'icons',
       /lucide-react.*[\\/](circle-dashed|database|download|link-horizontal|plus|radio|redo-dot|rotate-ccw-clock|send|skip-forward|square-function)\.m?js$/,
@@ -81,6 +83,7 @@ export default defineConfig(({ mode }) => ({
     react(),
     oneLanguage(),
     separateZod(),
+    gzipped(),
     ...[
       manual(),
       ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),

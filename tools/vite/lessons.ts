@@ -161,9 +161,7 @@ function indexModule(
   { summary = '', audience }: Course['settings'],
   versions: SiteVersions,
 ): string {
-  const chunks = all.map(
-    ({ lesson }) => `  ${JSON.stringify(lesson.id)}: () => import(${JSON.stringify(LESSON + lesson.id)}),`,
-  )
+  const chunks = all.map(({ lesson }) => `() => import(${JSON.stringify(LESSON + lesson.id)})`)
   const worlds = all
     .map(({ lesson, folder }) => [lesson.id, path.resolve(folder, 'world.ts')] as const)
     .filter(([, file]) => fs.existsSync(file))
@@ -175,11 +173,9 @@ export const puzzles = ${JSON.stringify(puzzleOfferOf(all))}
 export const worlds = {${worlds.map(([id, file]) => `${JSON.stringify(id)}: () => import(${JSON.stringify(file)})`).join(', ')}}
 export const title = ${JSON.stringify(all.find(({ lesson }) => lesson.course !== undefined)?.lesson.course ?? '')}
 export const cards = JSON.parse(${JSON.stringify(JSON.stringify(all.map(({ lesson }) => ({ ...toLessonCard(lesson), summary: '' }))))})
-const chunks = {
-${chunks.join('\n')}
-}
+const chunks = new Map([${chunks.join(', ')}].map((chunk, i) => [cards[i].id, chunk]))
 export async function loadLesson(id) {
-  const chunk = Object.hasOwn(chunks, id) ? chunks[id] : undefined
+  const chunk = chunks.get(id)
   if (!chunk) throw new Error('There is no lesson ' + id + '.')
   return (await chunk()).default
 }

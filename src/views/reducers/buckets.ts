@@ -1,6 +1,6 @@
 import type { Ns } from '../../lib/time.ts'
 import { firstAfter, firstFrom } from './binary-search.ts'
-import type { MarkRow } from './timeline.ts'
+import type { MarkRow } from './timeline-view.ts'
 
 export interface TimeRange {
   from: Ns

@@ -26,8 +26,6 @@ export interface ClusterView {
   rollouts: Map<string, EventOf<'cluster.rollout'>>
 }
 
-export const emptyCluster = (): ClusterView => ({ pods: new Map(), endpoints: new Map(), rollouts: new Map() })
-
 const STARTING = /^(Pending|ContainerCreating|PodInitializing|Init:\d+\/\d+)$/
 
 function phaseOf({ status, ready }: EventOf<'cluster.pod'>, before: PodPhase = 'starting'): PodPhase {

@@ -1,42 +1,9 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
-
-/**
- * The lab's load: each request that was not sent on behalf of another one, from sending to response. A request takes
- * the first free lane, so the number of used lanes is the number of requests that wait at once. Stored in columns,
- * because a long run has a hundred thousand.
- */
-export interface Load {
-  from: Ns[]
-  /** Infinity while the request waits. */
-  to: Ns[]
-  lane: number[]
-  failed: boolean[]
-  /** Waiting requests by their exchange, or by the id of their command until there is an exchange. */
-  waiting: Map<string | number, number>
-  /** When each lane becomes free. */
-  freeFrom: Ns[]
-  /**
-   * The process that works on each exchange. For each process: the number of its exchanges, and when the last one
-   * ended.
-   */
-  worker: Map<number, string>
-  busy: Map<string, { count: number; endedAt: Ns }>
-}
+import type { Load } from './timeline-view.ts'
 
 /** The number of lanes. Further requests share the last one. */
 export const LANES = 64
-
-export const emptyLoad = (): Load => ({
-  from: [],
-  to: [],
-  lane: [],
-  failed: [],
-  waiting: new Map(),
-  freeFrom: [],
-  worker: new Map(),
-  busy: new Map(),
-})
 
 export function applyLoadEvent(load: Load, event: LabEvent): void {
   switch (event.kind) {

@@ -1,121 +1,24 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
-import { emptyLoad, applyLoadEvent, type Load } from './request-lanes.ts'
-import { reducer, type View } from './reducer.ts'
-import { firstFrom } from './binary-search.ts'
+import { applyLoadEvent } from './request-lanes.ts'
+import { reducer } from './reducer.ts'
+import { emptyTimeline, type MarkKind, type TimelineView } from './timeline-view.ts'
 
-/** The kinds of marks on the time bar. Errors are exchanges that failed; problems are reported by a process. */
-export type MarkKind =
-  | 'request'
-  | 'error'
-  | 'hit'
-  | 'start'
-  | 'restart'
-  | 'ready'
-  | 'stop'
-  | 'crash'
-  | 'unhealthy'
-  | 'problem'
-  | 'blocked'
-  | 'arm'
-  | 'clear'
-  | 'command'
-  | 'rollout'
-
-/** Marks of one kind in columns, because 50,000 of them have to be counted into pixels within one frame. */
-export interface MarkRow {
-  t: Ns[]
-  seq: number[]
-}
-
-/** A period in a process's life, for the lifelines. */
-interface LifeSpan {
-  process: string
-  up: boolean
-  from: Ns
-  to: Ns | null
-}
-
-/** A period in which a process's event loop was blocked. It is known only when it is over, with the event `seq`. */
-interface BlockedSpan {
-  process: string
-  from: Ns
-  to: Ns
-  what: string
-  seq: number
-}
-
-/** The time in which a Deployment goes over to a revision. `replaced`: the next rollout began before it was complete. */
-interface RolloutSpan {
-  deployment: string
-  revision: number
-  image: string
-  from: Ns
-  to: Ns | null
-  state: EventOf<'cluster.rollout'>['state'] | 'replaced'
-}
-
-export interface TimelineView extends View {
-  rows: Record<MarkKind, MarkRow>
-  lives: Map<string, LifeSpan[]>
-  /** By process, in order. The periods of one process do not overlap. */
-  blocked: Map<string, BlockedSpan[]>
-  /** In the order of their beginning. A Deployment's first is left out, because it only starts the pods. */
-  rollouts: RolloutSpan[]
-  /** Waiting and finished requests, as the time bar draws them. */
-  load: Load
-  /** Time of the latest event. */
-  end: Ns
-}
-
-const MARK_KINDS: readonly MarkKind[] = [
-  'request',
-  'error',
-  'hit',
-  'start',
-  'restart',
-  'ready',
-  'stop',
-  'crash',
-  'unhealthy',
-  'problem',
-  'blocked',
-  'arm',
-  'clear',
-  'command',
-  'rollout',
-]
-
-const emptyRows = () =>
-  Object.fromEntries(MARK_KINDS.map((k) => [k, { t: [], seq: [] }])) as unknown as Record<MarkKind, MarkRow>
-
-export const timeline = reducer<TimelineView>(
-  () => ({
-    version: 0,
-    rows: emptyRows(),
-    lives: new Map(),
-    blocked: new Map(),
-    rollouts: [],
-    load: emptyLoad(),
-    end: 0,
-  }),
-  (state, event) => {
-    state.end = event.t
-    const kind = markOf(event)
-    if (kind) {
-      state.rows[kind].t.push(event.t)
-      state.rows[kind].seq.push(event.seq)
-    }
-    applyLoadEvent(state.load, event)
-    if (event.kind === 'process.blocked') block(state, event)
-    if (event.kind === 'process.start') begin(state, event.process, event.t, true)
-    if (event.kind === 'process.exit') begin(state, event.process, event.t, false)
-    if (event.kind === 'cluster.rollout') roll(state, event)
-    // Nothing is down while a pod stays away that was meant to end.
-    if (event.kind === 'cluster.pod' && (event.status === 'Deleted' || event.status === 'Completed'))
-      retire(state, event)
-  },
-)
+export const timeline = reducer<TimelineView>(emptyTimeline, (state, event) => {
+  state.end = event.t
+  const kind = markOf(event)
+  if (kind) {
+    state.rows[kind].t.push(event.t)
+    state.rows[kind].seq.push(event.seq)
+  }
+  applyLoadEvent(state.load, event)
+  if (event.kind === 'process.blocked') block(state, event)
+  if (event.kind === 'process.start') begin(state, event.process, event.t, true)
+  if (event.kind === 'process.exit') begin(state, event.process, event.t, false)
+  if (event.kind === 'cluster.rollout') roll(state, event)
+  // Nothing is down while a pod stays away that was meant to end.
+  if (event.kind === 'cluster.pod' && (event.status === 'Deleted' || event.status === 'Completed')) retire(state, event)
+})
 
 function markOf(event: LabEvent): MarkKind | null {
   switch (event.kind) {
@@ -184,12 +87,4 @@ function block(state: TimelineView, { process, since, t, what, seq }: EventOf<'p
   const span = { process, from: since, to: t, what, seq }
   if (spans) spans.push(span)
   else state.blocked.set(process, [span])
-}
-
-/** What blocks a process's event loop at `t`. The first and last instant are included. */
-export function blockedAt({ blocked }: Pick<TimelineView, 'blocked'>, process: string, t: Ns): BlockedSpan | null {
-  const spans = blocked.get(process)
-  if (spans === undefined) return null
-  const span = spans[firstFrom(spans.length, (i) => spans[i]!.to, t)]
-  return span !== undefined && span.from <= t ? span : null
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { assignServiceColours } from '../../../src/page/panels/traces/service-colours.ts'
-import type { ProcessView } from '../../../src/views/reducers/topology.ts'
+import type { ProcessView } from '../../../src/views/reducers/topology-view.ts'
 
 it('[U14] gives each service a colour, which its replicas and pods share', () => {
   const services = { db: 'db', 'orders-1': 'orders', 'orders-2': 'orders', 'api-x7': 'api-x7', 'api-k2': 'api-k2' }

@@ -1,6 +1,6 @@
 import { Suspense, useMemo, useRef, useState } from 'react'
 import { useLesson, useRun, useStarting } from '../../lab/index.ts'
-import { faults, functions, timeline, topology } from '../../../views/reducers/index.ts'
+import { faults, functions } from '../../../views/reducers/index.ts'
 import { Panel } from '../../design/index.ts'
 import { InTurn } from '../../workbench/time/InTurn.tsx'
 import { useLabStatus, useMoment, useView, useWholeView } from '../../workbench/time/moment.ts'
@@ -16,6 +16,7 @@ import styles from './ServiceMap.module.css'
 import { Viewport } from './Viewport.tsx'
 import { useKeyedMemo } from '../../shared/use-keyed-memo.ts'
 import { lazyOptional } from '../../design/lazy.tsx'
+import { useRunCode } from '../timebar/use-run-code.ts'
 
 /** Only a lab that runs needs them (U18), and the map can do without. */
 const Dots = lazyOptional(() => import('./Dots.tsx'))
@@ -51,6 +52,7 @@ function Drawing({ snug = false }: ServiceMapProps) {
   const isLost = useRun((run) => run.summary?.hash === '')
   const moment = isLost && viewed.live ? { ...viewed, ...BEFORE_RUN } : viewed
   const lab = useRun((run) => run.lab)
+  const { timeline, topology } = useRunCode(moment)
   const state = useView(topology, moment)
   const armed = useView(faults, moment)
   const fleets = useView(functions, moment)

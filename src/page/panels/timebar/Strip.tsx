@@ -2,18 +2,18 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, type PointerEven
 import { flushSync } from 'react-dom'
 import type { Ns } from '../../../lib/time.ts'
 import { logKey, useChecks, useLessonStores, useRun, useStarting, useUi } from '../../lab/index.ts'
-import { clockText, durationText, faults, numberText, timeline, whoText } from '../../../views/reducers/index.ts'
+import { clockText, durationText, faults, numberText, whoText } from '../../../views/reducers/index.ts'
 import { useAbandonedRun } from '../../workbench/time/run-difference.ts'
 import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { prepareCanvas } from '../parts/canvas.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
 import { drawAxis, STRIP_COLOURS } from './draw-axis.ts'
-import { handleStripKey } from './keys.ts'
 import { useEventWords, useRunDrawing } from './lazy-modules.ts'
 import type { NearbyEvents } from './nearby-events.ts'
 import { INSET, pan, xToTime, wholeRun, timeToX, zoom } from './scale.ts'
 import styles from './TimeBar.module.css'
+import { useRunCode } from './use-run-code.ts'
 
 /** The maximum distance (px) between the pointer and a mark that the tooltip describes. */
 const REACH_PX = 5
@@ -33,6 +33,7 @@ export function Strip() {
   const isStarting = useStarting()
   const drawing = useRunDrawing(isStarting || moment.events.length > 0 || moment.source.kind === 'check')
   const chosen = useUi((state) => state.range)
+  const { timeline, handleStripKey } = useRunCode(moment)
   const lines = useWholeView(timeline, moment)
   const armed = useWholeView(faults, moment)
   const colours = useColours(STRIP_COLOURS)

@@ -1,4 +1,4 @@
-import type { TopologyView } from '../../../views/reducers/topology.ts'
+import type { TopologyView } from '../../../views/reducers/topology-view.ts'
 
 export const SERVICE_COLOURS = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [i, `--service-${i + 1}`]))
 
