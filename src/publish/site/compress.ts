@@ -9,7 +9,7 @@ const gzip = promisify(zlib.gzip)
 const brotli = promisify(zlib.brotliCompress)
 const COMPRESSED_ALREADY = /\.(woff2?|png|jpe?g|webp|avif|zip|gz|br|xz)$/
 /** Large files that few visits load. The site has no room for a second copy of them. */
-const SELDOM_LOADED = /^(host[\\/]|THIRD-PARTY-NOTICES|assets[\\/](redoc|_virtual_lesson-search))/
+const SELDOM_LOADED = /^(host[\\/]|THIRD-PARTY-NOTICES|assets[\\/]_virtual_lesson-search)/
 const MIN_COMPRESSED_FILE_BYTES = 1024
 /** Brotli's best levels take minutes for a few percent (65 MB of snapshot: 0.8 s at 5, 15 s at 9). */
 const brotliLevel = (size: number): number => (size > 4_000_000 ? 5 : size > 500_000 ? 9 : 11)

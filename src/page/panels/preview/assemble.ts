@@ -1,3 +1,7 @@
+import redocScript from 'redoc/bundles/redoc.standalone.js?gzipped'
+import swaggerScript from 'swagger-ui-dist/swagger-ui-bundle.js?gzipped'
+import swaggerStyles from 'swagger-ui-dist/swagger-ui.css?gzipped'
+import { gunzipBody } from '../../../lib/decompress.ts'
 import type { BufferedResponse } from '../../lab/index.ts'
 import { rewriteLocationAccess } from './rewrite-location.ts'
 import { moduleGraph } from './modules.ts'
@@ -18,20 +22,17 @@ interface Assembled {
 /**
  * Files that FastAPI's documentation pages would load from a CDN. They are part of this page, and load when first used.
  */
-const KEPT: [RegExp, () => Promise<string>][] = [
-  [
-    /\/swagger-ui-dist@[^/]*\/swagger-ui-bundle\.js$/,
-    async () => (await import('swagger-ui-dist/swagger-ui-bundle.js?raw')).default,
-  ],
-  [
-    /\/swagger-ui-dist@[^/]*\/swagger-ui\.css$/,
-    async () => (await import('swagger-ui-dist/swagger-ui.css?raw')).default,
-  ],
-  [
-    /\/redoc@[^/]*\/bundles\/redoc\.standalone\.js$/,
-    async () => (await import('redoc/bundles/redoc.standalone.js?raw')).default,
-  ],
+const KEPT: [RegExp, address: string][] = [
+  [/\/swagger-ui-dist@[^/]*\/swagger-ui-bundle\.js$/, swaggerScript],
+  [/\/swagger-ui-dist@[^/]*\/swagger-ui\.css$/, swaggerStyles],
+  [/\/redoc@[^/]*\/bundles\/redoc\.standalone\.js$/, redocScript],
 ]
+
+async function fetchKept(address: string): Promise<string> {
+  const { ok, body, status } = await fetch(address)
+  if (!ok || !body) throw new Error(`${address} returned ${status}. Reload the page.`)
+  return (await gunzipBody(body)).text()
+}
 
 /** FastAPI's ReDoc page requests these, but works without them. */
 const NEEDLESS = /^https:\/\/fonts\.googleapis\.com\//
@@ -81,7 +82,7 @@ export async function assemblePage(
     const text = isModule
       ? await modules.link(`import ${JSON.stringify(url)}`, baseUrl)
       : ours
-        ? await ours[1]()
+        ? await fetchKept(ours[1])
         : await scriptOf(url)
     for (const name of ['src', 'integrity', 'crossorigin']) script.removeAttribute(name)
     script.setAttribute('data-src', url)
@@ -108,7 +109,7 @@ export async function assemblePage(
     if (NEEDLESS.test(url)) return link.remove()
     const ours = KEPT.find(([pattern]) => pattern.test(url))
     const style = page.createElement('style')
-    style.textContent = ours ? await ours[1]() : await textOf(url)
+    style.textContent = ours ? await fetchKept(ours[1]) : await textOf(url)
     link.replaceWith(style)
   })
   await each('img[src]', 'src', async (image, url) => {

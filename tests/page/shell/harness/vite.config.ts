@@ -1,6 +1,7 @@
 import path from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
+import { gzipped } from '../../../../tools/vite/gzipped.ts'
 import { manual } from '../../../../tools/vite/manual.ts'
 import { sampleLesson } from '../../sample-lesson.ts'
 
@@ -48,7 +49,7 @@ export default defineConfig({
   root,
   base: './',
   cacheDir: path.join(root, 'node_modules/.vite-harness'),
-  plugins: [fakes, react(), manual()],
+  plugins: [fakes, react(), manual(), gzipped()],
   server: { port: 5199, strictPort: true },
   build: { outDir: path.join(root, '.cache/harness'), emptyOutDir: true, target: 'es2023' },
 })
