@@ -9,7 +9,7 @@ type Fault = Omit<Mistake, 'line'>
 
 /**
  * [D63] Finds the links that lead somewhere, but not where their words say, and those to code that is not there at
- * their point of the text. `notes` tell where each link to a line of Python lands.
+ * their point of the text. `notes` are about line numbers that could be names.
  */
 export function checkLinks(lesson: PlayedLesson, moves: readonly Move[]): { mistakes: Mistake[]; notes: Mistake[] } {
   const mistakes: Mistake[] = []
@@ -110,11 +110,10 @@ function checkPlace(link: TextLink, source: string, line: number): Fault | undef
 
 function noteLine({ target, line, words }: TextLink, start: Files): Fault | undefined {
   if (line === undefined || !target.endsWith('.py')) return undefined
-  const source = getFileText(start, target) ?? ''
-  const owner = findOwner(source, line)
-  if (owner === undefined) return undefined
+  const [name] = [...listDefinitions(getFileText(start, target) ?? '')].find(([, at]) => at === line) ?? []
+  if (name === undefined) return undefined
   return {
-    message: `the link “${words}” leads to \`${source.split('\n')[line - 1]!.trim()}\``,
-    help: `Unlike a line number, #${owner.name} follows the learner's edits.`,
+    message: `the link “${words}” leads to \`${name}\` by its line number`,
+    help: `Write #${name}, which stays right when you edit the file.`,
   }
 }

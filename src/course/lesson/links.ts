@@ -163,7 +163,7 @@ function pointAtName(
     const near = names.find((one) => one.endsWith(`.${name}`)) ?? findClosestName(name, names)
     const others = names.length > 0 ? `It has ${formatCodeList(names)}. ` : ''
     return {
-      message: `${file} has no function or class \`${name}\``,
+      message: `${file} has no function, class or global variable \`${name}\``,
       help: `${near ? `Did you mean #${near}? ` : others}To link to a line, write #L and its number.`,
     }
   }

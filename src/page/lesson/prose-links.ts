@@ -1,7 +1,6 @@
 import { readmeRequest } from '../../contract/readme-request.ts'
-import { listDefinitions } from '../../lib/python-definitions.ts'
 import { countPastEvents, pastMoment, isLive, type LessonStores } from '../lab/index.ts'
-import { getFileText, PANELS, type PanelId } from '../shared/stores/contract.ts'
+import { PANELS, type PanelId } from '../shared/stores/contract.ts'
 import { goToHeading } from '../course/headings.ts'
 import { plainToast, toast } from '../design/index.ts'
 import { findArmedFaultId, listArmedFaults } from '../workbench/active-faults.ts'
@@ -97,12 +96,14 @@ function toggleFault(name: string, stores: LessonStores): void {
   })
 }
 
-function openFile(path: string, { name, line = '1' }: DOMStringMap, { workspace, ui }: LessonStores): void {
-  const { files, show } = workspace.getState()
+function openFile(path: string, place: DOMStringMap, stores: LessonStores): void {
+  const { files, show } = stores.workspace.getState()
   if (files[path] === undefined) return toast(`${path} is no longer in your project.`)
-  const found = name ? listDefinitions(getFileText(files, path) ?? '').get(name) : Number(line)
-  if (!found) plainToast(`${path} has no ${name}.`)
   show(path)
-  ui.getState().raiseLab(false)
-  ui.getState().revealCode(path, found ?? Number(line))
+  stores.ui.getState().raiseLab(false)
+  // Without this code, the file is open all the same.
+  void import('./reveal-place.ts').then(
+    ({ revealPlace }) => revealPlace(stores, path, place),
+    () => {},
+  )
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import { followProseLink } from '../../../src/page/lesson/prose-links.ts'
 import { fakeBrowser, lesson, settle } from '../fakes.ts'
@@ -58,14 +58,25 @@ describe('[U16] a link in a lesson\u2019s text', () => {
     expect(lab.commands).toEqual([{ type: 'clear', id: 'fault-1' }])
   })
 
-  it('finds a function wherever the learner has moved it, and else opens the line that it once had', async () => {
+  it('finds a function wherever the learner has moved it', async () => {
     const { stores, click } = await open(true)
     const link = { file: 'orders/main.py', name: 'pay', line: '1' }
     stores.workspace.getState().edit(link.file, 'def payment():\n    pass\n\n\nasync def pay(\n')
     click(link)
+    await vi.dynamicImportSettled()
     expect(stores.ui.getState().reveal).toMatchObject({ path: link.file, line: 5 })
-    click({ ...link, name: 'refund', line: '2' })
-    expect(stores.ui.getState().reveal).toMatchObject({ path: link.file, line: 2 })
+  })
+
+  it('follows a line of the starter through edits, also for a name that has gone', async () => {
+    const { stores, click } = await open(true)
+    const file = 'orders/main.py'
+    stores.workspace.getState().edit(file, `# One.\n# Two.\n${stores.lesson.start[file] as string}`)
+    for (const link of [{ line: '1' }, { line: '1', name: 'refund' }]) {
+      stores.ui.getState().revealCode(file, 1)
+      click({ file, ...link })
+      await vi.dynamicImportSettled()
+      expect(stores.ui.getState().reveal).toMatchObject({ path: file, line: 3 })
+    }
   })
 
   it('changes nothing about the moment when it only shows something', async () => {
