@@ -1,5 +1,5 @@
 import { getErrorMessage } from '../../src/lib/error-message.ts'
-import { WALKS } from '../lessons/walks.ts'
+import { LESSONS } from '../../tools/testing/course.ts'
 import { DESKTOP, holdSandbox, LAPTOP } from './page.ts'
 import { test } from './test.ts'
 import { auditSizes } from './walk/audit-sizes.ts'
@@ -10,7 +10,7 @@ import { Witness } from './walk/witness.ts'
 test.use({ viewport: DESKTOP, actionTimeout: 30_000, contextOptions: { reducedMotion: 'reduce' } })
 test.describe.configure({ timeout: 600_000 })
 
-for (const id of Object.keys(WALKS)) {
+for (const id of LESSONS) {
   test(`[U17] [U44] ${id} is seen whole and accessible, and what its links promise is in view`, async ({ page }) => {
     const releaseSandbox = await holdSandbox(page)
     await page.goto(`./#/lesson/${id}`)

@@ -37,7 +37,6 @@ export const BATCHES: Record<string, { own: string; lesson?: string }[]> = {
   'lessons/check': EACH_LESSON,
   'lessons/survivors': EACH_LESSON,
   'lessons/recordings': EACH_LESSON,
-  'lessons/exercises': EACH_LESSON,
   'lessons/exam-tasks': EXAM_BATCHES.map((own) => ({ own, lesson: '08-capstone/04-exam' })),
   'browser/walk': EACH_LESSON,
   'bench/short': Object.keys(CASES).map((own) => ({ own })),

@@ -10,7 +10,7 @@ export const QUICK: Record<string, string> = {
     run-inputs site-variants start-progress write-out`,
   conformance: 'prometheus promql sample',
   grading: 'editions/built-in gradebook lateness lesson-grade locked-packages open-document similarity tables',
-  lessons: 'sample trained-models walks',
+  lessons: 'sample trained-models',
   parity: 'runner sample',
   parsers: 'quick',
   school: 'deploy laws/quick step-times',

@@ -1,17 +1,12 @@
 import type { JSHandle } from '@playwright/test'
 import type { WorldCommand } from '../../../src/contract/commands.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import type { Lesson } from '../../../src/contract/lesson.ts'
-import { MS, SECOND, type Ns } from '../../../src/lib/time.ts'
+import type { Lab } from '../../../src/contract/lab.ts'
+import type { Ns } from '../../../src/lib/time.ts'
 import type { LessonStores } from '../../../src/page/lab/stores/lesson-stores.ts'
 import { clockText } from '../../../src/views/reducers/units.ts'
 import { expect, type Page } from '../test.ts'
 import { lessonStores } from './stores.ts'
-
-export type ShownLesson = Pick<Lesson, 'prose' | 'requests' | 'faults' | 'steps' | 'solution'> & { isSitting: boolean }
-
-/** Longer than any response of the course takes, and than any lab needs to start. */
-const PATIENCE = 150 * SECOND
 
 /**
  * The page's lab, with its clock in the test's hands. Virtual time passes only when the test says so, as it does in an
@@ -20,10 +15,10 @@ const PATIENCE = 150 * SECOND
 export class HeldLab {
   readonly #page: Page
   readonly #stores: JSHandle<LessonStores>
-  /** The events of this run that concern processes, and the learner's own requests. */
+  /** The events of this run that the player reads. */
   events: LabEvent[] = []
   #read = 0
-  #now: Ns = 0
+  now: Ns = 0
 
   private constructor(page: Page, stores: JSHandle<LessonStores>) {
     this.#page = page
@@ -34,20 +29,19 @@ export class HeldLab {
     return new HeldLab(page, await lessonStores(page))
   }
 
-  lesson(): Promise<ShownLesson> {
-    return this.#stores.evaluate(({ lesson: { prose, requests, faults, steps = [], solution, sitting } }) => ({
-      prose,
-      requests,
-      faults,
-      steps,
-      solution,
-      isSitting: sitting !== undefined,
-    }))
+  /** Returns the learner's versions of the files that are text. */
+  textFiles(): Promise<Record<string, string | undefined>> {
+    return this.#stores.evaluate(({ workspace }) =>
+      Object.fromEntries(
+        Object.entries(workspace.getState().files).flatMap(([path, file]) =>
+          typeof file === 'string' ? [[path, file]] : [],
+        ),
+      ),
+    )
   }
 
-  /** Returns the learner's version of a file. */
-  file(path: string): Promise<unknown> {
-    return this.#stores.evaluate(({ workspace }, name) => workspace.getState().files[name], path)
+  starterFile(path: string): Promise<string | undefined> {
+    return this.#stores.evaluate(({ lesson }, name) => lesson.start[name] as string | undefined, path)
   }
 
   /** Describes each check that did not pass, or why none could run. */
@@ -61,8 +55,8 @@ export class HeldLab {
     })
   }
 
-  /** Calls `press`, which starts a run, and lets time pass until the services are up. */
-  async start(press: () => Promise<void>): Promise<void> {
+  /** Calls `press`, which starts a run. */
+  async start(press: () => Promise<void>): Promise<Lab> {
     const before = await this.#stores.evaluate(({ run }) => {
       run.setState({ driven: true, pace: { mode: 'paused' } })
       return run.getState().runId
@@ -80,56 +74,24 @@ export class HeldLab {
     const { detail } = (await failure.jsonValue())!
     if (detail !== '') throw new Error(`the lab did not start: ${detail}`)
     this.events = []
-    this.#read = this.#now = 0
-    await this.untilUp()
+    this.#read = this.now = 0
+    return this.#stores.evaluate(({ run }) => run.getState().lab!)
   }
 
-  /** Lets time pass until each service with a port listens or has ended, and then for another second. */
-  async untilUp(): Promise<void> {
-    const servers = await this.#stores.evaluate(({ run }) =>
-      run
-        .getState()
-        .lab!.services.flatMap((one) => (one.ports.length > 0 && !one.function && !one.workload ? [one.name] : [])),
-    )
-    const isUp = (service: string): boolean => {
-      const starts = this.events.filter((event) => event.kind === 'process.start' && event.service === service)
-      const latest = (process: string) => this.events.findLast((event) => event.process === process)!
-      return starts.length > 0 && starts.every(({ process }) => latest(process).kind !== 'process.start')
-    }
-    await this.until('the services did not come up', () => servers.every(isUp))
-    await (this.events.some(({ kind }) => kind === 'cluster.pod') ? this.#untilRolledOut() : this.pass(SECOND))
-  }
-
-  /** A starter's pods may never become ready, so this gives up after a minute. */
-  async #untilRolledOut(): Promise<void> {
-    const end = this.#now + 60 * SECOND
-    const isRolledOut = (): boolean => {
-      const pods = new Map(
-        this.events.flatMap((event) => (event.kind === 'cluster.pod' ? [[event.process, event]] : [])),
-      )
-      return [...pods.values()].every(({ ready, status }) => ready || status === 'Completed' || status === 'Deleted')
-    }
-    await this.until('the pods did not come up', () => isRolledOut() || this.#now >= end)
-    // Services follow their pods with a delay.
-    await this.pass(3 * SECOND)
+  /** A lab that is on its way to a moment takes no edits, so that several files arrive together. */
+  takeEdits(): Promise<void> {
+    return this.#stores.evaluate(async ({ run }) => {
+      run.getState().setPace({ mode: 'paused' })
+      await run.getState().applyEdits()
+    })
   }
 
   showTerminal(): Promise<void> {
     return this.#stores.evaluate(({ ui }) => ui.getState().showPanel('terminal'))
   }
 
-  /** Lets time pass until the condition holds. The stretches grow with the wait, because the page draws each one. */
-  async until(otherwise: string, holds: () => boolean, patience = PATIENCE): Promise<void> {
-    const began = this.#now
-    do {
-      const waited = this.#now - began
-      if (waited >= patience) throw new Error(`${otherwise} within ${patience / SECOND} s of virtual time`)
-      await this.pass(waited === 0 ? 20 * MS : Math.max(100 * MS, waited / 2))
-    } while (!holds())
-  }
-
   async pass(time: Ns): Promise<void> {
-    this.#now += Math.round(time)
+    this.now += Math.round(time)
     await this.#stores.evaluate(
       ({ run }, t) =>
         new Promise<void>((resolve, reject) => {
@@ -144,36 +106,31 @@ export class HeldLab {
           const leave = run.subscribe(look)
           run.getState().setPace({ mode: 'until', t })
         }),
-      this.#now,
+      this.now,
     )
     await this.readEvents()
   }
 
   /** Catches up with the log, without letting time pass. */
   async readEvents(): Promise<void> {
-    const { events, count } = await this.#stores.evaluate(({ run }, from) => {
+    const { json, count } = await this.#stores.evaluate(({ run }, from) => {
       const log = run.getState().events
-      const isWanted = (event: LabEvent): boolean =>
-        event.kind === 'command' ||
-        event.kind === 'kubectl' ||
-        event.kind.startsWith('cluster.') ||
-        event.kind.startsWith('process.') ||
-        ('request' in event && event.request !== undefined)
-      return { events: log.slice(from).filter(isWanted), count: log.length }
+      const wanted = /^(command|kubectl|stdout|stderr)$|^(cluster|process|http|client|bus|fault)\./
+      // Playwright copies a string much faster than objects.
+      return { json: JSON.stringify(log.slice(from).filter(({ kind }) => wanted.test(kind))), count: log.length }
     }, this.#read)
-    this.events.push(...events)
+    for (const event of JSON.parse(json) as LabEvent[]) this.events.push(event)
     this.#read = count
   }
 
   /** Waits until the page shows the lab's present. It draws a busy lab with some delay. */
   async drawn(): Promise<void> {
     const clock = this.#page.locator('time[aria-label^="Virtual time"]')
-    await expect(clock, 'the page shows the present').toHaveText(clockText(this.#now))
+    await expect(clock, 'the page shows the present').toHaveText(clockText(this.now))
   }
 
   /** Sends a command for which the text has no link, as an experiment would. */
   async command(command: WorldCommand): Promise<void> {
     await this.#stores.evaluate(({ run }, one) => run.getState().send(one), command)
-    await this.pass(100 * MS)
   }
 }

@@ -5,10 +5,8 @@ export interface Sight {
   /** The panel, the request or the command (`kubectl get pods`), and which of the text's links to it, counted from 1. */
   link: string
   nth?: number
-  /** Clicks the link once more after the solution's walk, and looks for the promise then. */
+  /** Clicks the link once more at the end of the lesson, and looks for the promise then. */
   again?: true
-  /** The sentence follows the learner's change, so the link is clicked only after the solution's walk. */
-  solved?: true
   /** Seconds of virtual time for which the learner reads on before the click. */
   after?: number
   /** What the sentence says to type into the panel's filter, and the buttons that it says to press there. */
@@ -64,7 +62,6 @@ export const SIGHTS: Record<string, Sight[]> = {
     { link: 'logs', shows: /stopping: cannot read/ },
     { link: 'logs', nth: 2, service: 'sales', shows: /stopping: cannot read/ },
   ],
-  '03-event-driven/09-background-jobs': [{ link: 'bus', solved: true }],
   '04-resilience/01-timeouts': [
     { link: 'show-an-order', shows: /"payment": "paid"/ },
     { link: 'logs', shows: /(Connect|Read)Timeout/ },
