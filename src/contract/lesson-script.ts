@@ -9,6 +9,7 @@ export type Act =
   | { do: 'inject' | 'toggle'; fault: SavedFault }
   /** Without a fault, it clears all. */
   | { do: 'clear'; fault?: SavedFault }
+  /** `service` may also be one of its replicas, such as `orders-2`. */
   | { do: 'crash' | 'stop' | 'restart'; service: string }
   | { do: 'wait'; ms: number }
   /** Without `replace`, the file becomes that of the solution. */

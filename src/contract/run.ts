@@ -33,6 +33,8 @@ export const runRequestSchema = z.object({
   limits: limitsSchema,
   /** The run never returns to an earlier moment, so nothing is kept for that, and no spare engine is started for it. */
   forwardOnly: z.optional(z.boolean()),
+  /** No virtual time passes until a pace is set, however late that arrives. */
+  startsPaused: z.optional(z.boolean()),
   /** Untrusted services of a run that is watched: see CheckRequest. */
   apart: z.optional(z.array(z.string())),
 })

@@ -42,7 +42,7 @@ export class HeldRun implements Stage {
     this.now = 0
     this.#ending = undefined
     const run = await this.#runtime.start(
-      { ...request, forwardOnly: true },
+      { ...request, forwardOnly: true, startsPaused: true },
       {
         events: (batch) => batch.forEach((event) => events.push(event)),
         clock: ({ now, pace }) => {

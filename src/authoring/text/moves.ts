@@ -3,6 +3,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import type { Act, Cue, CueOf } from '../../contract/lesson-script.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
 import { codingSteps } from '../../course/diff/coding-steps.ts'
+import { addImpliedActs } from './implied-acts.ts'
 import type { LabAct } from './performer.ts'
 
 export type PlayedLesson = Pick<Lesson, 'start' | 'milestone' | 'solution' | 'steps' | 'requests' | 'faults'>
@@ -25,7 +26,8 @@ export interface Move {
  * [D60] Works out the learner's code along the text. A coding step's change is made where the step begins, unless a
  * do: link says where.
  */
-export function planMoves(lesson: PlayedLesson, script: readonly Cue[]): { moves: Move[]; mistakes: Mistake[] } {
+export function planMoves(lesson: PlayedLesson, written: readonly Cue[]): { moves: Move[]; mistakes: Mistake[] } {
+  const script = addImpliedActs(lesson, written)
   const starter = buildStarterFiles(lesson)
   const solved = { ...starter, ...lesson.solution }
   const coding = new Map(codingSteps(lesson).map((step) => [step.id, step]))

@@ -97,7 +97,7 @@ export class Performer {
   }
 
   #isDown(service: string): boolean {
-    return [...this.status.processes.values()].every((one) => one.service !== service || one.is === 'down')
+    return this.#processesOf(service).every((process) => this.status.processes.get(process)?.is === 'down')
   }
 
   #commandsFor(act: Exclude<LabAct, { do: 'run' | 'wait' }>): WorldCommand[] {
@@ -117,12 +117,17 @@ export class Performer {
       }
       case 'clear':
         return active.filter((id) => id === (act.fault?.name ?? id)).map((id) => ({ type: 'clear', id }))
-      default: {
-        const service = this.#running!.lab.services.find(({ name }) => name === act.service)
-        if (service === undefined) throw new Error(`the lab has no service ${act.service} at this point`)
-        return listProcessNames(service).map((process) => ({ type: act.do, process }))
-      }
+      default:
+        return this.#processesOf(act.service).map((process) => ({ type: act.do, process }))
     }
+  }
+
+  #processesOf(name: string): string[] {
+    const found = this.#running!.lab.services.flatMap((service) =>
+      listProcessNames(service).filter((process) => service.name === name || process === name),
+    )
+    if (found.length === 0) throw new Error(`the lab has no service ${name} at this point`)
+    return found
   }
 
   #newId(): string {

@@ -1,7 +1,9 @@
 import type { LabEvent } from '../../contract/events.ts'
+import { computeFileEdits } from '../../contract/files.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { CueOf } from '../../contract/lesson-script.ts'
 import type { Condition } from '../../contract/lesson-steps.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { SECOND } from '../../lib/time.ts'
 import { describeWait } from '../../views/reducers/describe-wait.ts'
@@ -67,7 +69,10 @@ class StepPlayer {
   async make({ cue, act, files }: Move): Promise<readonly LabEvent[]> {
     this.#performer.files = files
     if (cue.is === 'end of step') await this.#finishStep(cue)
-    if (act === undefined || cue.is !== 'action') return []
+    if (cue.is !== 'action') return []
+    // A panel shows the lab, so the learner has started it.
+    if (cue.link?.kind === 'panel') await this.#performer.catchUp()
+    if (act === undefined) return []
     if (act.do !== 'run') await this.#performer.catchUp()
     const from = this.#stage.events.length
     if (act.do === 'send') this.#checkPlaceholders(act.request, cue.line)
@@ -106,12 +111,19 @@ class StepPlayer {
       this.mistakes.push({
         line: lines[i]!,
         message: miss ? message : `${message}, but following the text does not bring that about`,
-        help: 'If the learner does something here without a link, such as clearing a fault, say so with a do: link.',
+        help: `${this.#describeScene()} If the learner has done something without a link, such as editing code or clearing a fault, say so with a do: link.`,
       })
     }
     this.#met.clear()
     this.#misses.clear()
     this.#step = step + 1
+  }
+
+  #describeScene(): string {
+    const { files, status } = this.#performer
+    const isStarter = Object.keys(computeFileEdits(buildStarterFiles(this.#lesson), files)).length === 0
+    const active = [...status.faults.armed.keys()].map((name) => `“${name}”`)
+    return `Here the code is ${isStarter ? 'still the starter' : 'edited'}, and ${active.join(' and ') || 'no fault'} ${active.length > 1 ? 'are' : 'is'} active.`
   }
 
   /** Waiting costs real time in a busy lab, so it ends when only the learner could meet the condition. */

@@ -69,8 +69,10 @@ function readArguments(verb: Verb, words: string[], targets: ConditionTargets): 
       return [{ do: verb, fault: findSaved(text, targets.faults, 'fault') }]
     case 'crash':
     case 'stop':
-    case 'restart':
-      return [{ do: verb, service: findNamed(text, targets.services, 'service') }]
+    case 'restart': {
+      const isReplica = targets.services.includes(text.replace(/-\d+$/, ''))
+      return [{ do: verb, service: isReplica ? text : findNamed(text, targets.services, 'service') }]
+    }
     case 'wait': {
       const ms = readDuration(text)
       if (ms !== null && ms > MAX_WAIT_MS) throw new WrongCondition('`wait` lasts at most an hour', 'Wait less.')

@@ -63,7 +63,7 @@ export class LiveRun {
   readonly #startedAt: number
   /** The run's limit of virtual time in ns. */
   readonly #limit: number
-  #pace: Pace = { mode: 'paced', speed: 1 }
+  #pace: Pace
   /** The moment at which the pace was set, in virtual ns and wall ms. */
   #anchor: { virtual: number; wall: number }
   /** The wall time (ms) of virtual time 0, if the lab keeps to the date. */
@@ -109,6 +109,7 @@ export class LiveRun {
     this.#realNow = realNow
     this.#startedAt = realNow()
     this.#limit = request.limits.virtualTime
+    this.#pace = request.startsPaused ? { mode: 'paused' } : { mode: 'paced', speed: 1 }
     this.#collects = request.forwardOnly === true
     this.#anchor = { virtual: 0, wall: this.#startedAt }
     this.#world = makeWorld((event) => {
