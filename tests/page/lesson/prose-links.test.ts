@@ -71,7 +71,7 @@ describe('[U16] a link in a lesson\u2019s text', () => {
     const { stores, click } = await open(true)
     const file = 'orders/main.py'
     stores.workspace.getState().edit(file, `# One.\n# Two.\n${stores.lesson.start[file] as string}`)
-    for (const link of [{ line: '1' }, { line: '1', name: 'refund' }]) {
+    for (const link of [{ line: '1' }, { line: '1', name: 'refund' }] as Record<string, string>[]) {
       stores.ui.getState().revealCode(file, 1)
       click({ file, ...link })
       await vi.dynamicImportSettled()
