@@ -1,4 +1,4 @@
-import { slug } from '../course/lesson/slug.ts'
+import { asciiSlug } from '../course/lesson/slug.ts'
 
 /**
  * The files of a new lesson. It passes `faultline check` as it stands: one endpoint is missing, and one check asks for
@@ -117,8 +117,8 @@ guards: true
 
 export const mutantText = (fails: string[], hint: string): string => `fails: [${fails.join(', ')}]\nhint: ${hint}\n`
 
-/** Returns the folder name of the next part, lesson or mutant, such as 04-circuit-breaker. */
-export function nextFolderName(title: string, beside: string[]): string {
+/** Returns the folder name of the next part or lesson, such as 04-circuit-breaker. It is part of ids, which are ASCII. */
+export function nextFolderName(kind: 'part' | 'lesson', title: string, beside: string[]): string {
   const last = Math.max(0, ...beside.map((name) => Number(/^(\d+)-/.exec(name)?.[1] ?? 0)))
-  return `${String(last + 1).padStart(2, '0')}-${slug(title)}`
+  return `${String(last + 1).padStart(2, '0')}-${asciiSlug(title) || kind}`
 }

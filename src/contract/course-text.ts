@@ -11,6 +11,8 @@ export interface Term {
 export interface GlossaryTerm extends Term {
   /** The term's name in URLs. */
   id: string
+  /** [D71] Its id in a to z alone, if that differs. */
+  formerId?: string
   /** Ids of the lessons that use the term. */
   lessons: string[]
 }

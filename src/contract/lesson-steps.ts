@@ -57,6 +57,8 @@ export interface Outcome {
 /** An exercise in a lesson's text that is ticked off automatically. The learner's progress stores its `id`. */
 export interface LessonStep {
   id: string
+  /** [D71] Its id in a to z alone, if that differs. Earlier ticks are stored under it. */
+  formerId?: string
   title: string
   when: Condition[]
   /** [D43] Its text states the goal, and has the directions in a folded box. */
@@ -77,3 +79,7 @@ export interface Prediction {
   /** A choice without conditions is right if no other is. */
   choices: { text: string; when: Condition[] }[]
 }
+
+/** [D71] Returns today's id of the step that a stored id stands for. */
+export const currentStepId = (steps: readonly LessonStep[] | undefined, stored: string): string =>
+  steps?.find(({ formerId }) => formerId === stored)?.id ?? stored

@@ -119,6 +119,8 @@ export type RuntimeKind = 'local' | 'webcontainer'
 
 export interface ProseSection {
   id: string
+  /** [D71] Its id in a to z alone, if that differs. Earlier addresses have it. */
+  formerId?: string
   title: string
   html: string
 }

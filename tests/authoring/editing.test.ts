@@ -39,6 +39,13 @@ describe('[AU4] a draft', () => {
     expect(draftToFolder(EXAMPLE).id).toBe('01-own-lessons/01-hello')
   })
 
+  it('[D70] names a new draft after all letters of its title, and leaves an earlier draft its name', () => {
+    const idOf = (title: string, note = {}) => draftToFolder({ ...exampleDraft(title), ...note }).id
+    expect(idOf('Кэш в HTTP')).toMatch(/^01-own-lessons\/01-http-\w+$/)
+    expect(idOf('Кэш в HTTP')).not.toBe(idOf('Ошибки в HTTP'))
+    expect(idOf('Кэш в HTTP', { '.draft.json': '{}' })).toBe('01-own-lessons/01-http')
+  })
+
   it.each(['rest', 'pair', 'postgres', 'kafka', 'observed', 'function', 'cluster'] as const)(
     'from the template %s has no mistake',
     async (id) => {
@@ -59,7 +66,7 @@ describe('[AU4] a draft', () => {
       edition,
     }))
     const draft = [a1!, b1!, a2!].reduce((files, one) => applyEdits(files, continueEdition(files, one)), EXAMPLE)
-    expect(readDraftNote(draft)).toEqual({ id: 'own/hello', published: [a2, b1] })
+    expect(readDraftNote(draft)).toEqual({ id: 'own/hello', hasDistinctId: true, published: [a2, b1] })
   })
 
   it('from a copy is a new lesson', () => {

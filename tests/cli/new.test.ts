@@ -108,8 +108,18 @@ it('[G7] what cannot be begun is told with the way out', async () => {
   expect((await faultline(dir, 'new', 'lesson', '4-resilience', 'Retries')).stderr).toContain(
     'The parts here: 01-resilience',
   )
-  expect((await faultline(dir, 'new', 'lesson', '01-resilience', '\u91cd\u8bd5')).stderr).toContain(
-    'needs at least one letter from a to z',
+  expect((await faultline(dir, 'new', 'lesson', '01-resilience', '?!')).stderr).toContain(
+    'needs at least one letter or digit',
   )
   expect((await faultline(dir, 'new', 'course', '.', 'Mine')).stderr).toContain('. already has a lessons/ folder')
+})
+
+it('[D70] titles without the letters a to z get folders of their own', async () => {
+  const dir = empty()
+  const made = async (...args: string[]) => (await faultline(dir, 'new', ...args)).stdout.split('\n')[0]
+  expect(await made('course', '.', 'Основы микросервисов')).toBe('lessons/01-part/01-hello')
+  expect(await made('part', '重试')).toBe('lessons/02-part')
+  expect(await made('lesson', '01-part', 'Ошибки')).toBe('lessons/01-part/02-lesson')
+  expect(await made('mutant', 'hello', 'Без ответа')).toBe('lessons/01-part/01-hello/mutants/без-ответа')
+  expect(await made('mutant', 'hello', 'Не тот')).toBe('lessons/01-part/01-hello/mutants/не-тот')
 })

@@ -3,7 +3,7 @@ import { selectTextFiles, type Files } from '../../src/contract/files.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
 import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { codingSteps } from '../../src/course/diff/coding-steps.ts'
-import { slug } from '../../src/course/lesson/slug.ts'
+import { asciiSlug } from '../../src/course/lesson/slug.ts'
 
 /** [D41] The formula of docs/learning/COURSE.md. */
 const WORDS_A_MINUTE = 150
@@ -51,7 +51,9 @@ export function estimatesOfStages(lesson: Lesson, source: string): number[] {
   if (first === '') return [estimateOf(lesson, source)]
   const steps = codingSteps(lesson)
   return [opening + first, ...others].map((stage) => {
-    const ids = [...stage.matchAll(EXERCISE)].map(([, title, lines]) => slug(/^was: (.*)/m.exec(lines!)?.[1] ?? title!))
+    const ids = [...stage.matchAll(EXERCISE)].map(([, title, lines]) =>
+      asciiSlug(/^was: (.*)/m.exec(lines!)?.[1] ?? title!),
+    )
     const own = steps.filter(({ id }) => ids.includes(id))
     return minutesOf(stage, own.length === 0 ? 0 : linesToWrite(own[0]!.before, own.at(-1)!.after))
   })

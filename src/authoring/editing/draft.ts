@@ -4,7 +4,7 @@ import { LESSON_ID, publishedSchema, type LessonFolder, type PublishedEdition } 
 import { WITHHELD } from '../../contract/withheld.ts'
 import { readFrontmatter } from '../../course/lesson/frontmatter.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug, distinctAsciiSlug } from '../../course/lesson/slug.ts'
 
 /**
  * [AU4] A draft is a lesson's folder, byte for byte, with two additions: its withheld checks, which on disk lie
@@ -15,6 +15,8 @@ export const DRAFT_NOTE_FILE = '.draft.json'
 const noteSchema = z.object({
   /** Until the folder is named or published, its name follows the lesson's title. */
   id: z.optional(z.string().check(z.regex(LESSON_ID))),
+  /** [D70] That name depends on all the title's letters. Earlier drafts keep the name under which they were shared. */
+  hasDistinctId: z.optional(z.boolean()),
   /** One for each class, the latest first. */
   published: z.optional(z.array(publishedSchema)),
   /** The last upload that was made from this draft. */
@@ -55,10 +57,17 @@ export function folderToDraft(
   return { ...files, ...prefixPaths(WITHHELD, filesUnder(withheld, 'checks')), [DRAFT_NOTE_FILE]: JSON.stringify(note) }
 }
 
+function idOfDraft(draft: Files): string {
+  const { id, hasDistinctId } = readDraftNote(draft)
+  if (id !== undefined) return id
+  const title = readDraftTitle(draft) ?? ''
+  return `01-own-lessons/01-${(hasDistinctId ? distinctAsciiSlug(title, 60) : asciiSlug(title).slice(0, 60)) || 'lesson'}`
+}
+
 export function draftToFolder(draft: Files): LessonFolder {
   const own = Object.entries(draft).filter(([path]) => path !== DRAFT_NOTE_FILE && !path.startsWith(`${WITHHELD}/`))
   return {
-    id: readDraftNote(draft).id ?? `01-own-lessons/01-${slug(readDraftTitle(draft) ?? '').slice(0, 60) || 'lesson'}`,
+    id: idOfDraft(draft),
     files: Object.fromEntries(own),
     withheld: prefixPaths('checks', filesUnder(draft, WITHHELD)),
   }

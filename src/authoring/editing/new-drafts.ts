@@ -10,7 +10,7 @@ import { withEntry, withoutKeys } from './edit-text.ts'
 import { pendingMutantYaml, MUTANT_YAML, mutantEdits, applyMutantFiles } from './mutant-files.ts'
 import { pickPackageLock } from './editor-files.ts'
 
-const asDraft = (files: Files): Files => folderToDraft({ files, withheld: {} })
+const asDraft = (files: Files): Files => folderToDraft({ files, withheld: {} }, { hasDistinctId: true })
 
 /** The lesson of `faultline new lesson`, which passes as it stands. Its mutant is a diff, which follows the solution. */
 export function exampleDraft(title: string): Files {

@@ -1,7 +1,7 @@
 import type { Files } from '../../contract/files.ts'
 import { LESSON_ID, type LessonFolder } from '../../contract/lesson-folder.ts'
 import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { distinctAsciiSlug } from '../../course/lesson/slug.ts'
 import { prefixPaths } from '../editing/draft.ts'
 
 const WITHHELD_FOLDER = 'withheld'
@@ -50,6 +50,6 @@ export function extractLessonFolder(place: string, files: Files, name: string): 
 
 function idOf(part: string, name: string): string {
   const valid = (folder: string, otherwise: string): string =>
-    LESSON_ID.test(`${folder}/${folder}`) ? folder : slug(folder).slice(0, 60) || otherwise
+    LESSON_ID.test(`${folder}/${folder}`) ? folder : distinctAsciiSlug(folder, 60) || otherwise
   return `${valid(part, '01-own-lessons')}/${valid(name, '01-lesson')}`
 }

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { plural } from '../../lib/plural.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug } from '../../course/lesson/slug.ts'
 import { getCourseTitle, type Achievement } from '../../grading/certify/achievements.ts'
 import {
   buildAwardDetails,
@@ -193,7 +193,11 @@ async function handOut(
   )
   if (due.length === 0) return
   const placeOf = ({ learner: { learner }, candidate }: Planned): string =>
-    path.join(out, `${slug(learner) || 'learner'}-${sha256(learner).slice(0, 6)}`, shortId(candidate.achievement.id))
+    path.join(
+      out,
+      `${asciiSlug(learner) || 'learner'}-${sha256(learner).slice(0, 6)}`,
+      shortId(candidate.achievement.id),
+    )
   if (!dryRun) {
     const sign = await issuer.signer(await askPassphrase('Passphrase of the signing key'))
     const entries: RegisterEntry[] = []

@@ -37,7 +37,7 @@ export async function newCourse(dir: string, title: string, from: string[] = [])
     )
     return OK
   }
-  const part = path.join(dir, 'lessons', nextFolderName(title, []))
+  const part = path.join(dir, 'lessons', nextFolderName('part', title, []))
   await writePart(part, title)
   const lesson = path.join(part, '01-hello')
   await writeAll(lesson, newLessonFiles('Say hello', OF_EXAMPLE))
@@ -50,7 +50,7 @@ export async function newPart(title: string, folder: string): Promise<number> {
   const course = listedCourse(folder)
   // The new part must not get the id of a built-in one, which it would then add to.
   const beside = [...(await namesIn(folder)), ...(course?.available.parts.builtIn ?? [])]
-  const part = path.join(folder, nextFolderName(named(title), beside))
+  const part = path.join(folder, nextFolderName('part', named(title), beside))
   await writePart(part, title)
   if (course) listIn(course, ['parts'], path.basename(part))
   said(part, `npx faultline new lesson ${part} "Title"`)
@@ -69,7 +69,10 @@ export async function newLesson(part: string, title: string, { template, from }:
   const id = path.basename(path.resolve(folder))
   const course = listedCourse(path.join(folder, '..'))
   const builtIn = (course?.available.lessons.builtIn ?? []).filter((one) => path.dirname(one) === id)
-  const name = nextFolderName(named(title), [...(await namesIn(folder)), ...builtIn.map((one) => path.basename(one))])
+  const name = nextFolderName('lesson', named(title), [
+    ...(await namesIn(folder)),
+    ...builtIn.map((one) => path.basename(one)),
+  ])
   const lesson = path.join(folder, name)
   const root = path.join(folder, '..', '..')
   const draft =
@@ -133,7 +136,7 @@ async function partAt(part: string): Promise<string> {
 function named(title: string): string {
   if (slug(title) !== '') return title
   throw new UsageError(
-    `"${title}" needs at least one letter from a to z or a digit, because the folder is named after it. You can change the title in the file afterwards.`,
+    `"${title}" needs at least one letter or digit, because the folder is named after it. You can change the title in the file afterwards.`,
   )
 }
 

@@ -1,7 +1,7 @@
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { foldersUnder } from '../../course/lesson/overlay.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug } from '../../course/lesson/slug.ts'
 import { readTutorialFrontmatter, type TutorialFrontmatter } from './frontmatter.ts'
 
 /** The lessons folder of a TutorialKit course. */
@@ -73,7 +73,7 @@ function inOrder(names: string[], { parts, chapters, lessons }: TutorialFrontmat
 
 const folderName = (number: number, old: string): string =>
   `${String(number).padStart(2, '0')}-${
-    slug(
+    asciiSlug(
       old
         .split('/')
         .at(-1)!

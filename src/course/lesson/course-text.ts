@@ -4,7 +4,8 @@ import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, ProseSection } from '../../contract/lesson.ts'
 import { BUILT_IN_LESSONS, type Course } from './course.ts'
 import { readTextFile } from './lesson-folders.ts'
-import { explainTerms, plainText, readGlossary, slug } from './glossary.ts'
+import { explainTerms, nameTerms, plainText, readGlossary, type NamedTerm } from './glossary.ts'
+import { slug } from './slug.ts'
 
 /** The results of all texts of a course together: explained terms, the glossary, and the text for search. */
 export interface CourseText {
@@ -32,8 +33,8 @@ function courseText(source: string | null, builtIn: string | null, lessons: read
   const added = (builtIn === null ? [] : readGlossary(builtIn, [])).filter(
     (term) => !formsOf(term).some((form) => taken.has(form)),
   )
-  const terms = [...own, ...added]
-  const uses = new Map<Term, string[]>(terms.map((term) => [term, []]))
+  const terms = nameTerms([...own, ...added])
+  const uses = new Map<NamedTerm, string[]>(terms.map((term) => [term, []]))
   const whole = lessons.filter((one) => one.problems.length === 0).map(({ lesson }) => lesson)
   const prose = new Map(
     whole.map((lesson) => {
@@ -61,8 +62,8 @@ function courseText(source: string | null, builtIn: string | null, lessons: read
     problems,
     glossary: {
       terms: [...uses]
-        .filter(([term, lessons]) => lessons.length > 0 || own.includes(term))
-        .map(([term, lessons]) => ({ ...term, id: slug(term.term), lessons })),
+        .filter(([, lessons], i) => lessons.length > 0 || i < own.length)
+        .map(([term, lessons]) => ({ ...term, lessons })),
       openings: [...openings].map(([part, prose]) => ({ part, prose: explainTerms(prose, terms).prose })),
       objectives: Object.fromEntries(whole.map(({ id, objectives }) => [id, objectives])),
       skills: Object.fromEntries(whole.flatMap(({ id, skills }) => (skills ? [[id, skills]] : []))),

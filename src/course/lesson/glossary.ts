@@ -1,12 +1,11 @@
 import * as z from 'zod'
-import type { Term } from '../../contract/course-text.ts'
+import type { GlossaryTerm, Term } from '../../contract/course-text.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { ProseSection } from '../../contract/lesson.ts'
-import { slug } from './slug.ts'
+import { createIdMaker } from './slug.ts'
 import { readYaml } from './yaml.ts'
 
 /** Reads lessons/glossary.yaml, and finds its terms in a lesson's text. */
-export { slug }
 const GLOSSARY = 'glossary.yaml'
 
 const text = z.string().min(1)
@@ -43,6 +42,13 @@ export function readGlossary(source: string, problems: SourceProblem[]): Term[] 
   return terms
 }
 
+export type NamedTerm = Omit<GlossaryTerm, 'lessons'>
+
+export function nameTerms(terms: readonly Term[]): NamedTerm[] {
+  const idFor = createIdMaker('term')
+  return terms.map((term) => ({ ...term, ...idFor(term.term) }))
+}
+
 /** Elements whose text stays unchanged, because they react to clicks or are not prose. */
 const LEFT_ALONE = /^(a|button|code|pre|h[1-6]|summary|figcaption|svg|label|title)$/
 
@@ -52,19 +58,19 @@ const PIECE = /<(\/?)([a-z][\w-]*)[^>]*>|[^<]+|</gi
 /** Makes the first use of each term a button that opens its explanation. Also returns the terms that the text uses. */
 export function explainTerms(
   prose: readonly ProseSection[],
-  terms: readonly Term[],
-): { prose: ProseSection[]; used: Term[] } {
+  terms: readonly NamedTerm[],
+): { prose: ProseSection[]; used: NamedTerm[] } {
   const byForm = new Map(
     terms.flatMap((term) => [term.term, ...term.also].map((form) => [form.toLowerCase(), term] as const)),
   )
   const forms = [...byForm.keys()]
     .sort((a, b) => b.length - a.length)
     .map((form) => form.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`))
-  const used = new Set<Term>()
+  const used = new Set<NamedTerm>()
   if (forms.length === 0) return { prose: [...prose], used: [] }
   const pattern = new RegExp(`(?<![\\w-])(?:${forms.join('|')})(?![\\w-])`, 'gi')
   const explain = ({ html, ...section }: ProseSection): ProseSection => {
-    const here: Term[] = []
+    const here: NamedTerm[] = []
     const explained = inProse(html, (words) =>
       words.replace(pattern, (form: string) => {
         const term = byForm.get(form.toLowerCase())!
@@ -86,9 +92,9 @@ const isEverydayWord = (form: string, { term, also }: Term): boolean =>
 /** A term with the punctuation after it. A browser may break the line after any button, even before a comma. */
 const BEFORE_A_MARK = /(<button type="button" class="term"[^>]*>[^<]*<\/button>)(<\/(?:em|strong)>)?([.,;:!?)]+)/g
 
-const idOf = ({ term }: Term): string => `term-${slug(term)}`
+const idOf = ({ id }: NamedTerm): string => `term-${id}`
 
-const popover = (term: Term): string =>
+const popover = (term: NamedTerm): string =>
   `<div popover id="${idOf(term)}" class="explained"><strong>${escaped(term.term)}</strong> ${escaped(term.means)}</div>`
 
 const escaped = (words: string): string =>

@@ -8,7 +8,7 @@ import { percentDecode } from '../../lib/percent-decode.ts'
 import { listDefinitions } from '../../lib/python-definitions.ts'
 import { splitWords } from '../../lib/shell-split.ts'
 import { fullName, resolveLessonName, suggestLessonName, type Library } from './lesson-names.ts'
-import { slug } from './slug.ts'
+import { findBySlug, slug } from './slug.ts'
 
 /** What a link to a lesson can name. */
 export interface LessonTargets {
@@ -181,7 +181,11 @@ function targetOf(kind: string, { files, faults, requests }: LinkTargets): Targe
   const saved = (attribute: string, items: { name: string }[]): Target => ({
     attribute,
     names: items.map((i) => slug(i.name)),
-    find: (name) => items.find((i) => slug(i.name) === name)?.name,
+    find: (name) =>
+      findBySlug(
+        name,
+        items.map((i) => i.name),
+      ),
   })
   if (kind === 'panel') return exact('data-panel', PANELS)
   if (kind === 'file') return exact('data-file', Object.keys(files))

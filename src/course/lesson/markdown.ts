@@ -43,21 +43,15 @@ export function renderProse(body: string, options: ProseOptions): Prose {
   const md = createMarkdown(options.extras)
   const tokens = md.parse(body, {})
   const sections = splitIntoSections(tokens, options.title)
-  checkProse(
-    tokens,
-    body,
-    sections.map(({ id }) => id),
-    options,
-  )
+  checkProse(tokens, body, sections, options)
   checkInvariants(tokens, options)
   const [steps, predictions] = [readSteps(tokens, options), readPredictions(tokens, options)]
-  const prose = sections.map(({ id, title, tokens: own }) => {
+  const prose = sections.map(({ tokens: own, ...names }) => {
     let html: string | undefined
     // Rendered on first use. Running a lesson does not need it, and highlighting the code takes longer than everything
     // else.
     return {
-      id,
-      title,
+      ...names,
       get html() {
         return (html ??= md.renderer.render(own, md.options, {}))
       },

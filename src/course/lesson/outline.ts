@@ -11,7 +11,7 @@ import {
   type ResolvedName,
 } from './lesson-names.ts'
 import type { CourseSettings, PartEntry } from './schema.ts'
-import { slug } from './slug.ts'
+import { asciiSlug } from './slug.ts'
 
 /** Works out which parts and lessons the `parts` of a course.yaml stand for. */
 type Path = (string | number)[]
@@ -138,7 +138,7 @@ class OutlineReader {
     )
   }
 
-  #newPart({ title, lessons, id = slug(title ?? '') }: PartEntry, at: Path): ResolvedName | null {
+  #newPart({ title, lessons, id = asciiSlug(title ?? '') }: PartEntry, at: Path): ResolvedName | null {
     if (title === undefined || lessons === undefined) {
       const help = 'Name an existing part with `part`, or make a new one with both `title` and `lessons`.'
       return this.#report(at, 'this entry does not say which part it is', help)
@@ -155,7 +155,7 @@ class OutlineReader {
     const line = this.#lineOf('parts', other.entry)
     const help =
       other.isBuiltIn === part.isBuiltIn
-        ? 'Keep one of the two. To split a part, give the second half `title` and `lessons`, but no `part`.'
+        ? 'Keep one of the two, or give a new part an `id` of its own. To split a part, give the second half `title` and `lessons`, but no `part`.'
         : `Rename your own part, or keep only ${BUILT_IN_PREFIX}${part.id}: lessons in your folder of that name join it.`
     this.#report(at, `two parts have the id ${part.id}; the other is on line ${line}`, help)
     return false

@@ -12,15 +12,15 @@ import type { ProseOptions } from './prose-options.ts'
 import { checkQuestions } from './predictions.ts'
 import { countTabs } from './tabs.ts'
 import { findUnsupportedSyntax, checkFenceLanguage } from './unsupported-markdown.ts'
+import type { Section } from './sections.ts'
 
 /**
  * Sets the targets of links and images, and reports mistakes that an author would otherwise see only in the page.
- * `ids`: the ids of the sections.
  */
-export function checkProse(tokens: Token[], body: string, ids: string[], options: ProseOptions): void {
+export function checkProse(tokens: Token[], body: string, sections: readonly Section[], options: ProseOptions): void {
   checkTokens(tokens, options)
   checkClosed(tokens, body.split('\n'), options)
-  checkAnchors(tokens, ids, options)
+  checkAnchors(tokens, sections, options)
   checkQuestions(tokens, options)
 }
 
@@ -114,18 +114,22 @@ function checkClosed(tokens: Token[], lines: string[], { file, line, problems }:
 }
 
 /** Checks links to sections, such as `#id`. This needs the ids of all headings. */
-function checkAnchors(tokens: Token[], ids: string[], { file, line, problems }: ProseOptions): void {
+function checkAnchors(tokens: Token[], sections: readonly Section[], { file, line, problems }: ProseOptions): void {
   for (const token of tokens) {
     eachChild(token, (child, below) => {
       const href =
         child.type === 'link_open' && child.attrGet('data-lesson') === null ? String(child.attrGet('href') ?? '') : ''
-      if (!/^#./.test(href) || ids.includes(percentDecode(href.slice(1)))) return
+      if (
+        !/^#./.test(href) ||
+        sections.some(({ id, formerId }) => [id, formerId].includes(percentDecode(href.slice(1))))
+      )
+        return
       problems.push({
         file,
         line: line + (token.map?.[0] ?? 0) + below,
         key: '',
         message: `the link ${href} does not match any section`,
-        help: `The sections: ${formatCodeList(ids.map((id) => `#${id}`))}.`,
+        help: `The sections: ${formatCodeList(sections.map(({ id }) => `#${id}`))}.`,
       })
     })
   }

@@ -21,9 +21,8 @@ export function renderReadme(text: string): ProseSection[] {
     `<figure class="code"><pre tabindex="0"><code>${md.utils.escapeHtml(tokens[i]!.content)}</code></pre></figure>\n`
   const tokens = parse(md, withoutBom(text))
   for (const token of tokens) for (const child of token.children ?? []) if (child.type === 'link_open') lead(child)
-  return splitIntoSections(withoutTitle(tokens), 'README').map(({ id, title, tokens: own }) => ({
-    id,
-    title,
+  return splitIntoSections(withoutTitle(tokens), 'README').map(({ tokens: own, ...names }) => ({
+    ...names,
     html: md.renderer.render(own, md.options, {}),
   }))
 }

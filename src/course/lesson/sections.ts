@@ -1,9 +1,10 @@
 import type { Token } from 'markdown-it'
 import { getDirectives } from './directives.ts'
-import { slug } from './slug.ts'
+import { createIdMaker } from './slug.ts'
 
 export interface Section {
   id: string
+  formerId?: string
   title: string
   tokens: Token[]
 }
@@ -21,10 +22,10 @@ export function splitIntoSections(tokens: Token[], before: string): Section[] {
       i += 2
     } else found.at(-1)!.tokens.push(token)
   }
-  const ids = new Map<string, number>()
+  const idFor = createIdMaker('section')
   return found
     .filter((section, i) => i > 0 || section.tokens.length > 0)
-    .map(({ was, ...section }) => ({ id: uniqueId(was ?? section.title, ids), ...section }))
+    .map(({ was, ...section }) => ({ ...idFor(was ?? section.title), ...section }))
 }
 
 const plainText = (inline: Token): string =>
@@ -32,11 +33,3 @@ const plainText = (inline: Token): string =>
     .filter((t) => t.type === 'text' || t.type === 'code_inline')
     .map((t) => t.content)
     .join('')
-
-/** `ids`: how often each id has been used. */
-function uniqueId(title: string, ids: Map<string, number>): string {
-  const id = slug(title) || 'section'
-  const times = (ids.get(id) ?? 0) + 1
-  ids.set(id, times)
-  return times === 1 ? id : `${id}-${times}`
-}

@@ -2,7 +2,7 @@ import { KUBECTL_VERBS } from '../../contract/kubectl.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/lesson-steps.ts'
 import { formatCodeList, findClosestName } from '../../lab/problems.ts'
-import { slug } from './slug.ts'
+import { findBySlug, slug } from './slug.ts'
 
 /** The names that a condition can use. */
 export interface ConditionTargets {
@@ -239,7 +239,7 @@ function take(words: string[], names: readonly string[], kind: Subject): { name:
   for (let length = words.length; length > 0; length--) {
     const written = words.slice(0, length).join(' ')
     const name =
-      names.find((one) => one === written) ?? names.find((one) => slug(written) !== '' && slug(one) === slug(written))
+      names.find((one) => one === written) ?? (slug(written) === '' ? undefined : findBySlug(slug(written), names))
     if (name !== undefined) return { name, rest: words.slice(length) }
   }
   const isLinked = kind === 'fault' || kind === 'request'

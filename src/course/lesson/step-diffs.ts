@@ -7,6 +7,10 @@ import { lineOfHunk, readDiff } from '../diff/parse-diff.ts'
 
 export const stepDiffPath = (id: string): string => `steps/${id}.diff`
 
+/** Some file systems store й as two characters. */
+const findStepDiff = ({ id, formerId = id }: LessonStep, paths: string[]): string | undefined =>
+  paths.find((path) => path.normalize() === stepDiffPath(id)) ?? paths.find((path) => path === stepDiffPath(formerId))
+
 /** [D40] Returns the steps with the changes that the diffs in steps/ make, one after another, to the `starter`. */
 export function withStepDiffs(
   steps: readonly LessonStep[],
@@ -15,15 +19,17 @@ export function withStepDiffs(
   problems: SourceProblem[],
 ): LessonStep[] {
   const known = steps.map(({ id }) => stepDiffPath(id))
-  for (const file of Object.keys(files).filter((path) => path.startsWith('steps/') && !known.includes(path))) {
+  const diffs = Object.keys(files).filter((path) => path.startsWith('steps/'))
+  const found = steps.map((step) => findStepDiff(step, diffs))
+  for (const file of diffs.filter((path) => !found.includes(path))) {
     const near = findClosestName(file, known)
     const help = `${near ? `Did you mean ${near}? ` : ''}The exercises with a \`when:\` line have these names: ${formatCodeList(known)}.`
     problems.push({ file, line: 1, key: '', message: 'this file does not match any exercise', help })
   }
   const problemsBefore = problems.length
   let project = starter
-  return steps.map((step) => {
-    const file = stepDiffPath(step.id)
+  return steps.map((step, i) => {
+    const file = found[i] ?? stepDiffPath(step.id)
     const diff = getFileText(files, file)
     // Each diff builds on the ones before it, so only the first mistake is worth reporting.
     if (diff === undefined || problems.length > problemsBefore) return step

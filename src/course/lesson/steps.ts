@@ -6,7 +6,7 @@ import { LAYOUTS } from '../../contract/workbench.ts'
 import { readCondition, WrongCondition, type ConditionTargets } from './step-conditions.ts'
 import { CODING_ATTRIBUTE, LAYOUT_ATTRIBUTE, STEP_ATTRIBUTE, readContainerTitle } from './markdown-containers.ts'
 import { getDirectives, type Directive } from './directives.ts'
-import { slug } from './slug.ts'
+import { createIdMaker } from './slug.ts'
 
 export interface StepOptions {
   file: string
@@ -19,7 +19,7 @@ export interface StepOptions {
 /** Finds the exercises that have a condition, and gives each an id. Also reads the layout of each exercise. */
 export function readSteps(tokens: Token[], options: StepOptions): LessonStep[] {
   const steps: LessonStep[] = []
-  const names: string[] = []
+  const idFor = createIdMaker('step')
   for (const [at, token] of tokens.entries()) {
     const directives = token.type === 'container_exercise_open' ? getDirectives(token) : []
     for (const directive of directives) if (directive.name === 'layout') readLayout(token, directive, options)
@@ -27,15 +27,12 @@ export function readSteps(tokens: Token[], options: StepOptions): LessonStep[] {
     if (lines.length === 0) continue
     const title = readContainerTitle(token, 'exercise')
     // Ticks are stored under the id, so a retitled exercise keeps that of its first title.
-    const name = slug(directives.find((directive) => directive.name === 'was')?.value ?? title) || 'step'
-    const same = names.filter((other) => other === name).length
-    names.push(name)
-    const id = same === 0 ? name : `${name}-${same + 1}`
-    token.attrSet(STEP_ATTRIBUTE, id)
+    const ids = idFor(directives.find((directive) => directive.name === 'was')?.value ?? title)
+    token.attrSet(STEP_ATTRIBUTE, ids.id)
     const when = lines.flatMap((line) => readConditionDirective(line, options) ?? [])
     if (when.some((condition) => condition.on === 'check' && condition.name !== null))
       token.attrSet(CODING_ATTRIBUTE, '')
-    steps.push({ id, title, when, ...(hasDirections(tokens, at) && { hasDirections: true }) })
+    steps.push({ ...ids, title, when, ...(hasDirections(tokens, at) && { hasDirections: true }) })
   }
   return steps
 }

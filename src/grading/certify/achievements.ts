@@ -7,7 +7,7 @@ import {
   skillsOfCourse,
   WHOLE_COURSE,
 } from '../../course/certify/titles-and-skills.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug } from '../../course/lesson/slug.ts'
 
 /** What a badge is awarded for: a part, the whole course, its core path, or an exam. */
 export interface Achievement {
@@ -33,7 +33,7 @@ export function listAchievements(
 ): Achievement[] {
   const ofCourse = course === '' ? 'the course' : `the course “${course}”`
   const achievement = (id: string, name: string, own: readonly Lesson[], description: string): Achievement => ({
-    id: [url, 'achievements', slug(course), id].filter((step) => step !== '').join('/'),
+    id: [url, 'achievements', asciiSlug(course), id].filter((step) => step !== '').join('/'),
     name,
     description,
     course,

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../contract/lesson.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { slug, withoutAccents } from '../../course/lesson/slug.ts'
 
 /** `column`: the name of its assignment on the platform. */
 type NamedLesson = Pick<Lesson, 'id' | 'title'> & { column?: string }
@@ -34,11 +34,11 @@ export class LessonNames {
 
   /** The lessons whose folder, title or column is part of this name, as in "CS101-Say hello-4711". The longest match wins. */
   within(name: string): string[] {
-    const words = `-${slug(name)}-`
+    const words = `-${wordsOf(name)}-`
     const lengthOf = ({ id, title, column = '' }: NamedLesson): number =>
       Math.max(
         0,
-        ...[slug(id), slug(getLessonFolderName(id)), slug(title), slug(column)]
+        ...[wordsOf(id), wordsOf(getLessonFolderName(id)), wordsOf(title), wordsOf(column)]
           // A title of one word could be in any name by chance.
           .filter((one) => one !== '' && (one.includes('-') ? words.includes(`-${one}-`) : words === `-${one}-`))
           .map(({ length }) => length),
@@ -63,3 +63,6 @@ export class LessonNames {
     return (isLogin || before === '' ? trim(withoutCopyMark(after)) : before) || name
   }
 }
+
+/** Platforms may drop the accents from a file's name. */
+const wordsOf = (text: string): string => slug(withoutAccents(text))

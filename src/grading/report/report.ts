@@ -1,5 +1,5 @@
 import type { ExplainedTotal } from '../../contract/scheme.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug } from '../../course/lesson/slug.ts'
 import { computeLearnerTotal, hasScheme } from '../class-totals.ts'
 import { digest } from '../grader.ts'
 import type { Withheld } from '../grading-yaml.ts'
@@ -60,7 +60,7 @@ export const getLearnerTotal = ({ lessons, totals }: Results, own: LearnerResult
 
 /** Different names may become equal as file names, so part of their digest is added. */
 export const toLearnerFileName = (learner: string): string =>
-  `${slug(learner).slice(0, 60) || 'learner'}-${digest(learner).slice(0, 6)}`
+  `${asciiSlug(learner).slice(0, 60) || 'learner'}-${digest(learner).slice(0, 6)}`
 export const learnerFile = (learner: string): string => `learners/${toLearnerFileName(learner)}.html`
 export const pairFile = ({ lesson, learners }: Results['similar'][number]): string =>
   `similar/pair-${digest([lesson, learners]).slice(0, 12)}.html`

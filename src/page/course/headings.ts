@@ -1,6 +1,7 @@
 /** Scrolls to a heading and focuses it, so that reading continues there. */
 export function goToHeading(id: string): void {
-  const heading = document.getElementById(id)
+  const heading =
+    document.getElementById(id) ?? document.querySelector<HTMLElement>(`[data-former-id="${CSS.escape(id)}"]`)
   heading?.scrollIntoView()
   heading?.focus({ preventScroll: true })
 }

@@ -12,6 +12,7 @@ import { usePathName } from '../course/use-path-name.ts'
 import styles from './Home.module.css'
 import { stepText } from './step-text.ts'
 import { useLoaded } from '../shared/use-loaded.ts'
+import { listDoneSteps } from '../course/stores/passed-steps.ts'
 
 /** Where the learner stopped, or the end of their path. */
 export function Resume() {
@@ -46,7 +47,8 @@ function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
         {placeText(cards, id, name)} · {minutes} min
       </p>
       <p className={styles.step}>
-        {lesson && ((isBegun && stepText(lesson.steps ?? [], progress?.steps ?? [])) || lesson.summary)}
+        {lesson &&
+          ((isBegun && stepText(lesson.steps ?? [], listDoneSteps(lesson, progress?.steps))) || lesson.summary)}
       </p>
       <Link href={`/lesson/${id}`} className={cta.link}>
         Continue

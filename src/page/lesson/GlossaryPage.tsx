@@ -33,9 +33,9 @@ function Terms({ terms }: { terms: GlossaryTerm[] }) {
     <dl className={styles.terms}>
       {terms
         .toSorted((a, b) => a.term.localeCompare(b.term))
-        .map(({ id, term, means, lessons }) => (
+        .map(({ id, formerId, term, means, lessons }) => (
           <div key={term} className={styles.term}>
-            <dt id={id} tabIndex={-1}>
+            <dt id={id} data-former-id={formerId} tabIndex={-1}>
               {term}
             </dt>
             <dd>

@@ -7,6 +7,7 @@ import { StageEnds } from './StageEnds.tsx'
 import { StepButtons } from './StepButtons.tsx'
 import { StepWait } from './StepWait.tsx'
 import { useStepClock } from './use-step-clock.ts'
+import { listDoneSteps } from '../course/stores/passed-steps.ts'
 
 /** Records each exercise as soon as the lab meets its conditions, and gives the coding steps their buttons. */
 export default function StepFollower({ text }: { text: RefObject<HTMLElement | null> }) {
@@ -22,7 +23,7 @@ export default function StepFollower({ text }: { text: RefObject<HTMLElement | n
     if (shared !== null) return
     const record = (step: string): void => {
       const { byLesson, tick } = progress.getState()
-      if (byLesson[lesson.id]?.steps?.includes(step) === true) return
+      if (listDoneSteps(lesson, byLesson[lesson.id]?.steps).includes(step)) return
       void tick(lesson.id, step)
       clock.current?.done(step)
       setNews(`Done: ${lesson.steps!.find(({ id }) => id === step)!.title}`)

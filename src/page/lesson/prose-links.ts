@@ -5,6 +5,7 @@ import { goToHeading } from '../course/headings.ts'
 import { plainToast, toast } from '../design/index.ts'
 import { findArmedFaultId, listArmedFaults } from '../workbench/active-faults.ts'
 import { enterInTerminal, sendWhenUp, whenRunning } from '../workbench/ensure-lab.ts'
+import { percentDecode } from '../../lib/percent-decode.ts'
 
 /**
  * Handles the live links of the text, which src/course/lesson/links.ts creates. `data-panel` shows a panel,
@@ -30,7 +31,7 @@ export function followProseLink(link: HTMLAnchorElement, stores: LessonStores): 
     toReach(stores)
     enterInTerminal(stores, kubectl)
   } else if (file !== undefined) openFile(file, link.dataset, stores)
-  else if (href.startsWith('#') && !href.startsWith('#/')) goToHeading(href.slice(1))
+  else if (href.startsWith('#') && !href.startsWith('#/')) goToHeading(percentDecode(href.slice(1)))
   else return false
   return true
 }

@@ -1,10 +1,11 @@
+import { useMemo } from 'react'
+import { listDoneSteps } from '../course/stores/passed-steps.ts'
 import { useLesson } from '../lab/index.ts'
 import { useProgress } from '../shared/hooks.tsx'
 
-const NONE: readonly string[] = []
-
 /** The ids of the open lesson's steps that are ticked. */
 export function useDoneSteps(): readonly string[] {
-  const { id } = useLesson()
-  return useProgress(({ byLesson }) => byLesson[id]?.steps ?? NONE)
+  const lesson = useLesson()
+  const stored = useProgress(({ byLesson }) => byLesson[lesson.id]?.steps)
+  return useMemo(() => listDoneSteps(lesson, stored), [lesson, stored])
 }

@@ -1,4 +1,4 @@
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
 import type { SiteCourse } from '../site/course.ts'
 
@@ -44,4 +44,4 @@ export function buildCourseOutline({
 
 /** Returns a name that is valid in XML, in addresses and as a file name, whatever characters the text has. */
 const nameOf = (kind: string, text: string): string =>
-  [kind, slug(text), sha256(text).slice(0, 8)].filter((part) => part !== '').join('-')
+  [kind, asciiSlug(text), sha256(text).slice(0, 8)].filter((part) => part !== '').join('-')

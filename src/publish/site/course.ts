@@ -17,7 +17,7 @@ import {
   reviewsModule,
 } from '../../course/lesson/page-modules.ts'
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
-import { slug } from '../../course/lesson/slug.ts'
+import { asciiSlug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { siteVersions } from '../../node/versions.ts'
 import { prefixProblemPaths, warnOfMisplaced, dedupeProblems } from '../../node/find-lessons.ts'
@@ -71,7 +71,7 @@ export async function siteCourse(
    * ever.
    */
   const add = (name: string, module: string): string => {
-    const file = `assets/${slug(name)}-${sha256(module).slice(0, 12)}.js`
+    const file = `assets/${asciiSlug(name)}-${sha256(module).slice(0, 12)}.js`
     files.set(file, module)
     return file
   }

@@ -3,6 +3,7 @@ import type { StepTime } from '../../contract/school-teach.ts'
 import { median } from '../../lib/median.ts'
 import { HttpError, route } from '../http/route.ts'
 import { requireLessonParam } from './path-params.ts'
+import { currentStepId } from '../../contract/lesson-steps.ts'
 
 /** In ms. Whoever has reported nothing for this long has left the lesson. */
 const ABSENCE = 3_600_000
@@ -55,7 +56,7 @@ const FIGURES = route({
   access: 'staff',
   async handle(call): Promise<StepTime[]> {
     const [{ school, inClass }, { id: lesson, steps = [] }] = [call, requireLessonParam(call).lesson]
-    const rows = await school.db
+    const stored = await school.db
       .selectFrom('step_times')
       .innerJoin('members', (join) =>
         join.onRef('members.class_id', '=', 'step_times.class_id').onRef('members.user_id', '=', 'step_times.user_id'),
@@ -63,6 +64,10 @@ const FIGURES = route({
       .select(['at', 'seconds'])
       .where((is) => is.and({ 'members.class_id': inClass.id, role: 'learner', lesson }))
       .execute()
+    const rows = stored.map(({ at, seconds }) => ({
+      at,
+      seconds: Object.fromEntries(Object.entries(seconds).map(([id, time]) => [currentStepId(steps, id), time])),
+    }))
     const stops = rows
       .filter(({ at }) => school.now() - at.getTime() >= ABSENCE)
       .map(({ seconds }) => steps.findLastIndex(({ id }) => Object.hasOwn(seconds, id)) + 1)

@@ -25,6 +25,11 @@ function pointsOf(checks: Record<string, string>): number {
   )
 }
 
+it('[D71] no step or section has another id than its title has in a to z', () => {
+  const named = lessons.flatMap(({ lesson }) => [...lesson.prose, ...(lesson.steps ?? [])])
+  expect(named.flatMap(({ formerId }) => formerId ?? [])).toEqual([])
+})
+
 describe.each(lessons.map((l) => [l.lesson.id, l] as const))(
   '%s',
   (_, { lesson, mutants, wrongRepairs = [], lab, problems }) => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { explainTerms, plainText, readGlossary } from '../../../src/course/lesson/glossary.ts'
+import { explainTerms, nameTerms, plainText, readGlossary } from '../../../src/course/lesson/glossary.ts'
 import type { SourceProblem } from '../../../src/contract/lab.ts'
 
-const TERMS = readGlossary(
+const termsIn = (source: string) => nameTerms(readGlossary(source, []))
+const TERMS = termsIn(
   'terms:\n  - term: partition\n    also: [partitions]\n    means: A part of a <topic>.\n  - term: offset\n    means: A number.\n',
-  [],
 )
 const section = (id: string, html: string) => ({ id, title: id, html })
 
@@ -22,8 +22,17 @@ describe('[K2] terms in a text', () => {
     expect(used.map(({ term }) => term)).toEqual(['partition'])
   })
 
+  it('[D70] have an explanation each, whatever their letters', () => {
+    const terms = termsIn(
+      `terms: [${['очередь', 'брокер', 'C++', 'C#'].map((term) => `{term: "${term}", means: x}`).join()}]`,
+    )
+    const { prose } = explainTerms([section('a', '<p>Очередь, брокер, C++ и C#</p>')], terms)
+    const ids = [...prose[0]!.html.matchAll(/popover id="term-(.*?)"/g)].map(([, id]) => id)
+    expect(ids).toEqual(['очередь', 'брокер', 'c', 'c-2'])
+  })
+
   it('match in capitals only if they are acronyms', () => {
-    const terms = readGlossary('terms:\n  - term: REST\n    means: A style.\n', [])
+    const terms = termsIn('terms:\n  - term: REST\n    means: A style.\n')
     const { prose } = explainTerms([section('a', '<p>The rest is REST</p>')], terms)
     expect(prose[0]!.html).toMatch(/^<p>The rest is <button [^>]+>REST</)
   })

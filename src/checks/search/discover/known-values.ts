@@ -27,7 +27,7 @@ const PERSON = /^(owner|author|creator|customer|member|account|sender|recipient|
 const WRAPPER = /^(data|result|results|item|items|payload)$/
 const VERB = /^(create|add|new|register|signup|submit|start|list|all|get|me|v\d+|api)$/
 
-const simple = (name: string): string => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '')
+const simple = (name: string): string => name.toLowerCase().replaceAll(/[^\p{L}\p{M}\p{N}]/gu, '')
 const singular = (word: string): string => word.replace(/ies$/, 'y').replace(/(?<=ss|x|ch|sh)es$|(?<!s)s$/, '')
 
 /** What a path is about: `order` for /api/orders/create. */

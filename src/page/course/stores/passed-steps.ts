@@ -1,7 +1,12 @@
 import { listStepChecks, nameOfCheck } from '../../../contract/check-names.ts'
-import type { LessonStep } from '../../../contract/lesson-steps.ts'
+import { currentStepId, type LessonStep } from '../../../contract/lesson-steps.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import type { LessonProgress } from '../../shared/stores/ports.ts'
+
+/** [D71] The ids of a lesson's steps that are ticked. */
+export const listDoneSteps = ({ steps }: Pick<Lesson, 'steps'>, stored: readonly string[] = []): string[] => [
+  ...new Set(stored.map((id) => currentStepId(steps, id))),
+]
 
 /** The ids of the steps in a section of the text. */
 export const listSectionSteps = (html: string): string[] =>
@@ -21,7 +26,7 @@ export function findCurrentStep(steps: readonly LessonStep[], done: readonly str
 
 /** [U86] Counts the checks of the best result, and those of the steps that are done. */
 export function countPassedChecks({ steps = [] }: Pick<Lesson, 'steps'>, progress: LessonProgress | undefined): number {
-  const { passed = [], steps: done = [] } = progress ?? {}
+  const [passed, done] = [progress?.passed ?? [], listDoneSteps({ steps }, progress?.steps)]
   const ofSteps = new Set(steps.filter(({ id }) => done.includes(id)).flatMap(listStepChecks))
   for (const id of passed) ofSteps.delete(nameOfCheck(id))
   return passed.length + ofSteps.size

@@ -14,6 +14,7 @@ import { computeLoss, getInitialContent } from '../../lab/stores/workspace.ts'
 import type { LessonPorts } from './ports.ts'
 import { createLessonStores } from './create-stores.ts'
 import type { MilestoneStores } from './milestones.ts'
+import { listDoneSteps } from '../../course/stores/passed-steps.ts'
 
 interface Lessons {
   cards: readonly LessonCard[]
@@ -83,7 +84,7 @@ export async function openLesson(
         /* The page itself reports code that it cannot load. */
       },
     )
-  const doneSteps = () => progress.getState().byLesson[lesson.id]?.steps ?? []
+  const doneSteps = () => listDoneSteps(lesson, progress.getState().byLesson[lesson.id]?.steps)
   const own = openOwnRun(
     workspace,
     { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked },

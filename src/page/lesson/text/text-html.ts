@@ -26,9 +26,10 @@ export function textHtml({ title, summary, minutes, objectives, prose, sources }
 
 export const sectionsHtml = (sections: readonly ProseSection[], untitled: string): string =>
   sections
-    .map(({ id, title, html }, i) => {
+    .map(({ id, formerId, title, html }, i) => {
       const name = escapeHtml(id)
-      if (i === 0 && title === untitled) return `<section id="${name}" tabindex="-1"><div>${html}</div></section>`
-      return `<section aria-labelledby="${name}"><h2 id="${name}" tabindex="-1">${escapeHtml(title)}</h2><div>${html}</div></section>`
+      const target = `id="${name}"${formerId ? ` data-former-id="${escapeHtml(formerId)}"` : ''} tabindex="-1"`
+      if (i === 0 && title === untitled) return `<section ${target}><div>${html}</div></section>`
+      return `<section aria-labelledby="${name}"><h2 ${target}>${escapeHtml(title)}</h2><div>${html}</div></section>`
     })
     .join('')

@@ -1,6 +1,7 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { Deviation, Expectation, ExperimentStep } from '../../../contract/chaos-experiment.ts'
 import { countText, faultText, msText, scopeNote, scopeText } from '../../../views/reducers/index.ts'
+import { listWords } from '../../../lib/words.ts'
 
 const secondsText = (seconds: number): string => msText(seconds * 1000)
 
@@ -63,10 +64,7 @@ export const findProbedEvent = (events: readonly LabEvent[], { at }: Deviation):
 
 /** Returns an unused name for a new step, in lower case with dashes, as in the file. */
 export function suggestStepName(step: ExperimentStep, taken: readonly string[]): string {
-  const name = (step.name.trim() || shortText(step))
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '')
+  const name = listWords(step.name.trim() || shortText(step)).join('-')
   let n = 1
   while (taken.includes(n === 1 ? name : `${name}-${n}`)) n++
   return n === 1 ? name : `${name}-${n}`

@@ -6,6 +6,7 @@ import { chooseSecrets } from '../../shared/secrets/choose-secrets.ts'
 import { saveAs, plainToast, toast } from '../../design/index.ts'
 import { createProjectZip } from './zip.ts'
 import type { ProjectStores } from '../stores/types.ts'
+import { listWords } from '../../../lib/words.ts'
 
 /** [PG13] Saves the workspace as a zip, with a project that runs on the learner's own machine. */
 export async function downloadProject(stores: ProjectStores): Promise<void> {
@@ -14,7 +15,7 @@ export async function downloadProject(stores: ProjectStores): Promise<void> {
   // While the edits are not saved, the download is the only copy that lasts.
   const isBackup = workspace.getState().save.kind === 'memory'
   const title = playground?.card.getState().name
-  const name = title === undefined ? (lesson.id.split('/').at(-1) ?? 'lab') : slugOf(title)
+  const name = title === undefined ? (lesson.id.split('/').at(-1) ?? 'lab') : listWords(title).join('-') || 'project'
   try {
     const [exported, extras] = await Promise.all([project(), extrasOf(stores)])
     const whole = { ...extras, ...exported }
@@ -41,8 +42,6 @@ async function extrasOf({ lesson, tryOut }: LessonStores): Promise<Files> {
     return {}
   }
 }
-
-const slugOf = (title: string): string => (title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['project']).join('-')
 
 const withoutDocker = (files: Files): string =>
   Object.keys(files).some((path) => /^template\.(ya?ml|json)$/.test(path)) &&
