@@ -8,8 +8,20 @@ describe('the definitions of a Python file', () => {
     expect(Object.fromEntries(listDefinitions(source.join('\r\n')))).toEqual({ pay: 6, Kasse: 2, 'Kasse.zählen': 3 })
   })
 
+  it('include global variables, but no local ones', () => {
+    const source = ['LIMIT = 3', 'orders: dict[str, int] = {}', 'def pay():', '    total = 1', 'app.state.x = 1']
+    expect(Object.fromEntries(listDefinitions(source.join('\n')))).toEqual({ LIMIT: 1, orders: 2, pay: 3 })
+  })
+
   it('are found at any depth, whatever stands between them', async () => {
-    const other = fc.constantFrom('', '    pass', 'default = 1', '        classes = []', '# class Old:')
+    const other = fc.constantFrom(
+      '',
+      '    pass',
+      '    default = 1',
+      'default == 1',
+      '        classes = []',
+      '# class Old:',
+    )
     const entry = fc.tuple(fc.nat(3), fc.constantFrom('def', 'async def', 'class'), fc.array(other, { maxLength: 3 }))
     const law = fc.property(fc.array(entry), (entries) => {
       const [lines, expected, path] = [[] as string[], new Map<string, number>(), [] as string[]]

@@ -15,7 +15,7 @@ import type { VariantReport } from '../variant-report.ts'
 import { checkLinks } from './check-links.ts'
 import { HeldRun } from './held-run.ts'
 import { judgePrediction } from './judge-prediction.ts'
-import { planMoves, type Mistake } from './moves.ts'
+import { planMoves, type Mistake, type Move } from './moves.ts'
 import { playSteps } from './play-steps.ts'
 
 interface Judgement {
@@ -23,15 +23,16 @@ interface Judgement {
   mistakes: Mistake[]
 }
 
-/** Rewording the text changes no run. */
-const WORDING = new Set(['line', 'lines', 'link'])
+/** What of a move decides a result. Rewording the text changes none of it. */
+const essenceOf = ({ cue, act }: Move): unknown => act ?? (cue.is === 'action' ? cue.link?.kind : cue.is)
 
 /** [D60] Plays a lesson's text on its first seed: its links, its steps and its predictions. */
 export function checkText(
   host: LessonHost,
-  { lesson, script = [] }: LoadedLesson,
+  { lesson, script }: LoadedLesson,
   cache: Cache = noCache,
 ): { reports: Promise<VariantReport>[]; notes: string[] } {
+  if (script === undefined) return { reports: [], notes: [] }
   const { moves, mistakes: inEdits } = planMoves(lesson, script)
   const format = (mistake: Mistake): string => formatProblem({ ...mistake, file: host.pathOf('lesson.md'), key: '' })
   // In the page's lab, machines always differ.
@@ -53,8 +54,7 @@ export function checkText(
       .inSandbox(async (runtime) => {
         const started = performance.now()
         const run = { ...(await runOf({ ...lesson.start, ...lesson.solution })), runId: '' }
-        const text = JSON.stringify(inputs, (key, value: unknown) => (WORDING.has(key) ? undefined : value))
-        const found = await cache({ lesson: host.id, run, text }, host.world, (world) => judge(runtime, world))
+        const found = await cache({ lesson: host.id, run, text: inputs }, host.world, (world) => judge(runtime, world))
         if (found.value.mistakes.length === 0) found.keep()
         return { ...report(name, found.value), wallMs: Math.round(performance.now() - started), cached: found.isCached }
       })
@@ -70,9 +70,16 @@ export function checkText(
   const links = checkLinks(lesson, moves)
   if (links.mistakes.length > 0)
     reports.push(Promise.resolve(report('links', { summary: 'not all lead where they say', mistakes: links.mistakes })))
+  const versions = [...new Set(moves.map(({ files }) => files))]
+  const played = {
+    steps,
+    versions,
+    inEdits,
+    moves: moves.map((move) => [essenceOf(move), versions.indexOf(move.files)]),
+  }
   if (steps.length > 0 || moves.some(({ act }) => act))
     reports.push(
-      inSandbox('exercises', { script, steps, start: moves[0]?.files }, async (runtime, world) => {
+      inSandbox('exercises', played, async (runtime, world) => {
         const stage = new HeldRun(runtime, runOf, world)
         const mistakes = [...inEdits, ...(await playSteps(stage, lesson, moves).finally(() => stage.stop()))]
         const summary =
@@ -88,7 +95,7 @@ export function checkText(
     const actions = listPredictionActions(prediction, lesson)
     return inSandbox(
       `prediction ${cue.prediction + 1}`,
-      { cue, prediction, actions, files },
+      { marks: cue.answers.map(({ isMarked }) => isMarked), prediction, actions, files },
       async (runtime, world) => {
         const { events } = await runForLog(runtime, await runOf(files), actions, world ?? undefined)
         const { outcome, mistakes } = judgePrediction(prediction, cue, events)

@@ -41,7 +41,7 @@ function linesOf(files: Files, isSitting: boolean, results: readonly Row[]): Lin
   ]
   return [
     ...(isSitting ? [] : planned),
-    ...results.filter(({ kind }) => isSitting || kind === 'step' || kind === 'review'),
+    ...results.filter(({ kind }) => isSitting || kind === 'step' || kind === 'text' || kind === 'review'),
   ]
     .filter((line, i, all) => all.findIndex((other) => isSameRow(line, other)) === i)
     .sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))

@@ -49,7 +49,7 @@ describe('a link to a function or class', () => {
     ['12', 'To link to a line, write #L'],
   ])('is refused for %s, which neither has', (name, help) => {
     const problem = only(linkTo(name))
-    expect(problem).toMatchObject({ line: FRONT_LINES + 1, message: expect.stringContaining(`class \`${name}\``) })
+    expect(problem).toMatchObject({ line: FRONT_LINES + 1, message: expect.stringContaining(`variable \`${name}\``) })
     expect(problem.help).toContain(help)
   })
 })

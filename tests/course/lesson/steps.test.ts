@@ -61,6 +61,15 @@ describe('[D1] an exercise names what it waits for', () => {
       { on: 'call', to: create, gets: { status: '5xx' }, while: [slow] },
     ],
     ['service orders returns 503', { on: 'call', to: { service: 'orders' }, gets: { status: '503' } }],
+    [
+      'request create-an-order gets 201 with {"note": "a  while b"} within 1s while fault slow-payments',
+      { on: 'call', to: create, gets: { status: '201', body: { note: 'a  while b' }, within: 1000 }, while: [slow] },
+    ],
+    ['request create-an-order gets `[1]`.', { on: 'call', to: create, gets: { status: 'any', body: [1] } }],
+    [
+      'service orders logs "Paid {id} while it\'s down"',
+      { on: 'log', service: 'orders', text: "Paid {id} while it's down" },
+    ],
     ['orders crashes', { on: 'service', service: 'orders', is: 'crashed' }],
     ['service orders restarts', { on: 'service', service: 'orders', is: 'restarted' }],
     ['message in mails.dead is sent', { on: 'message', channel: 'mails.dead', is: 'sent' }],

@@ -54,6 +54,7 @@ function runnable(loaded: LoadedLesson): LoadedLesson {
   return {
     ...loaded,
     problems: loaded.fatal,
+    script: loaded.problems.some(({ file }) => file === 'lesson.md') ? undefined : loaded.script,
     mutants: loaded.mutants.filter(({ name }) => isSound(name)),
     ...(loaded.variants && { variants: loaded.variants.map(runnable) }),
   }
