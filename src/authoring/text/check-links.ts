@@ -92,12 +92,16 @@ function findOwner(source: string, line: number): { name: string; text: string }
 }
 
 function checkPlace(link: TextLink, source: string, line: number): Fault | undefined {
-  const text = source.split('\n')[line - 1] ?? ''
+  const lines = source.split('\n')
+  const text = lines[line - 1] ?? ''
   if (source !== '' && text.trim() === '')
     return { message: `the link “${link.words}” leads to an empty line of ${link.target}`, help: 'Correct it.' }
   if (!link.target.endsWith('.py')) return undefined
   const owner = findOwner(source, line)
-  const names = [...listDefinitions(source).keys()].map((name) => name.split('.').at(-1)!)
+  // Variables have everyday names, such as `client`, so they count only where the words spell them as code.
+  const names = [...listDefinitions(source)].flatMap(([name, at]) =>
+    lines[at - 1]!.startsWith(name) && !link.words.includes(`\`${name}\``) ? [] : name.split('.').at(-1)!,
+  )
   const own = owner?.name.split('.').at(-1) ?? text
   const words = link.words.replace(/[\w./-]+\.py\b/g, '')
   // Words that are nothing but a name mean its definition, and not a place where it is used.

@@ -7,7 +7,7 @@ import { findNamed, readDuration, WrongCondition, type ConditionTargets } from '
 export type WrittenAct = Act | { do: 'meanwhile' }
 
 const FORMS = {
-  send: '`send REQUEST`, or `send REQUEST 3 times`',
+  send: '`send REQUEST`, also with `3 times` and `with timeout 1s` after it',
   meanwhile: '`meanwhile`',
   inject: '`inject FAULT`',
   clear: '`clear FAULT`, or `clear` for all',
@@ -57,8 +57,11 @@ function readArguments(verb: Verb, words: string[], targets: ConditionTargets): 
   const text = words.join(' ')
   switch (verb) {
     case 'send': {
-      const [, name = '', times = '1'] = /^(.*?)(?: (\d+) times)?$/s.exec(text)!
-      const request = findSaved(name, targets.requests, 'request')
+      const [, name = '', times = '1', limit] = /^(.*?)(?: (\d+) times)?(?: with timeout (.*))?$/s.exec(text)!
+      const saved = findSaved(name, targets.requests, 'request')
+      const timeout = limit === undefined ? undefined : readDuration(limit)
+      if (timeout === null) return null
+      const request = timeout === undefined ? saved : { ...saved, timeout }
       if (Number(times) < 1 || Number(times) > MAX_TIMES)
         throw new WrongCondition(`\`send\` repeats a request 1 to ${MAX_TIMES} times`, 'Give the request `times`.')
       return Array.from({ length: Number(times) }, () => ({ do: verb, request }))
