@@ -134,6 +134,14 @@ const codeSchema = z.object({ file: z.string(), line: z.int(), text: z.string() 
 export const crashLinesSchema = z.object({ text: z.string(), lines: z.array(codeSchema) })
 export type CrashLines = z.infer<typeof crashLinesSchema>
 
+/** A pytest check that should fail until a bug is fixed. It has to be tried (E48) before anybody gets it. */
+const writtenCheckSchema = z.object({
+  /** That of its function, without `test_`. */
+  name: z.string().check(z.regex(/^\w+$/)),
+  text: z.string(),
+})
+export type WrittenCheck = z.infer<typeof writtenCheckSchema>
+
 /** One way in which a lab fails, with the shortest run found for it. */
 export const findingSchema = z.object({
   /** The same for all runs that fail in this way. */
@@ -160,8 +168,9 @@ export const findingSchema = z.object({
   /** The fix in one sentence, and the lesson that teaches it. */
   advice: z.optional(z.string()),
   lesson: z.optional(z.object({ id: z.string().check(z.regex(/^[\w-]+\/[\w-]+$/)), title: z.string() })),
-  /** A pytest check that fails until the bug is fixed. `name` is that of its function, without `test_`. */
-  check: z.optional(z.object({ name: z.string().check(z.regex(/^\w+$/)), text: z.string() })),
+  check: z.optional(writtenCheckSchema),
+  /** [E48] Why its check was withdrawn, after a trial. */
+  noCheck: z.optional(z.string()),
 })
 export type Finding = z.infer<typeof findingSchema>
 

@@ -49,7 +49,8 @@ test('[E40] [E41] a finding names its line and its lesson, and is saved as a che
   })
 
   await finding.getByRole('button', { name: 'Save as a check' }).click()
-  await expect(section).toContainText('1 check in test_client_error_orders_stock.py')
+  await expect(section).toContainText('2 checks in test_client_error_orders_stock.py', SEARCH)
+  await expect(finding).toContainText('Added the check. It fails on the code with this bug.')
   await expect(code(page)).toContainText('def test_client_error_orders_stock')
 })
 

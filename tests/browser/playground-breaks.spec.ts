@@ -114,7 +114,8 @@ test('[PG18] a new check passes without points, and mistakes in it are explained
     await check.click()
   }
   await section.getByRole('button', { name: 'New check' }).click()
-  await expect(section).toContainText('2 checks in test_project.py')
+  await expect(section).toContainText('2 checks in test_project.py', SLOW)
+  await expect(section).toContainText('Added checks that your code passes.')
   await check.click()
   await expect(panel).toContainText('All checks pass', SLOW)
   await expect(page.locator('body')).not.toContainText(/\d points?\b|instructor/)

@@ -1,8 +1,8 @@
+import { isJsonType, parseRequestJson, requestLine, type Act, type ActOfType } from '../../checks/generate/acts.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lesson, SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { withBlock, withEntry, withInline, type InsertResult } from '../editing/edit-text.ts'
-import { isJsonType, parseRequestJson, requestLine, type Act, type ActOfType } from './acts.ts'
 
 /** A lesson.md with the requests and faults that it has. */
 export interface LessonMarkdown extends Pick<Lesson, 'requests' | 'faults'> {

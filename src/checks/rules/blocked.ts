@@ -1,6 +1,5 @@
 import type { EventOf } from '../../contract/events.ts'
 import type { Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { sliceTrialEvents, ofKind, type Run } from './trial-runner.ts'
@@ -61,10 +60,7 @@ export const blocked: Rule = {
       event: block,
       request,
       clue: { line: 'event' },
-      assertions: [
-        `blocks = lab.events("process.blocked", process=${quotePython(block.process)}, since=started)`,
-        `assert not [block for block in blocks if block.t - block.since / 1e9 >= ${NOTICEABLE / SECOND}]`,
-      ],
+      claim: { lab: { kind: 'never-blocks', service, longest: NOTICEABLE } },
     }
   },
 }

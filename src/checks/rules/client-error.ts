@@ -38,9 +38,7 @@ export const clientError: Rule = {
       event: sent.outcome!,
       request,
       clue: { service: from, request, line: 'reply' },
-      assertions: [
-        `assert not response.is_client_error or response.status in (${HONEST.join(', ')}), response.summary`,
-      ],
+      claim: { response: [{ kind: 'no-client-error', except: HONEST }] },
     }
   },
 }

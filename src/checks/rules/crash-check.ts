@@ -1,10 +1,10 @@
 import type { LabEvent } from '../../contract/events.ts'
-import type { Finding, Probe, Scenario } from '../../contract/swarm.ts'
-import { formatLabCall, quotePython } from '../../lib/python-codegen.ts'
+import type { Finding, Scenario } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
+import type { Step } from '../generate/steps.ts'
+import { writeBugCheck } from '../generate/try-check.ts'
 import { extractSentRequests } from '../scenario/sent-requests.ts'
-import { listSetUpRequests } from '../scenario/set-up-requests.ts'
-import { nameCheck } from './saved-check.ts'
+import { listSetUpSteps, nameCheck, toPlainSend } from './trial-check.ts'
 
 /**
  * [E46] Writes a check for an invariant that a crash has broken. It kills the service at every point of the last
@@ -23,26 +23,16 @@ export function crashCheck(
   if (!probe || !last || scenario.workload) return undefined
   const { process } = log[seq]!
   const service = log.flatMap((one) => (one.kind === 'process.start' && one.process === process ? one.service : []))[0]!
-  const name = nameCheck(cause)
-  const body = [
-    quotePython(`Wherever ${service} crashes: ${probe.name}`).replace(/^"|"$/g, '"""'),
-    ...listSetUpRequests(scenario).map(formatLabCall),
-    `for point in lab.crash_points(${quotePython(service)}):`,
-    '    with point:',
-    `        ${formatLabCall(last.request)}`,
-    '        lab.sleep(0.2)',
-    `    lab.sleep(${scenario.recovery / SECOND})`,
-    `    response = ${formatLabCall(probe.request)}`,
-    ...listConditions(probe).map((one) => `    assert ${one}, f"{point}, and then: {response.summary}"`),
-  ]
-  const imports = [...(probe.json === undefined ? [] : ['json']), ...(probe.body === undefined ? [] : ['re'])]
-  const head = imports.map((module) => `import ${module}\n`).join('') + (imports.length > 0 ? '\n' : '')
-  const lines = body.map((line) => `    ${line}\n`).join('')
-  return { name, text: `${head}from faultline.lab import Lab\n\n\ndef test_${name}(lab: Lab):\n${lines}` }
+  const when = `“${probe.name}” does not hold after ${service} was killed`
+  const sweep: Step = {
+    type: 'crash-points',
+    service,
+    during: [
+      { ...toPlainSend(last.request), usually: [{ kind: 'served', when: 'even without a crash' }] },
+      { type: 'sleep', time: SECOND / 5 },
+    ],
+    after: [{ type: 'sleep', time: scenario.recovery }, toPlainSend(probe.request, [{ kind: 'probe', probe, when }])],
+  }
+  const title = `Wherever ${service} crashes: ${probe.name}`
+  return writeBugCheck({ name: nameCheck(cause), title, steps: [...listSetUpSteps(scenario), sweep] })
 }
-
-const listConditions = ({ status, body, json }: Probe): string[] => [
-  `response.status == ${status}`,
-  ...(body === undefined ? [] : [`re.search(${quotePython(body)}, response.text)`]),
-  ...(json === undefined ? [] : [`response.json() == json.loads(${quotePython(JSON.stringify(json))})`]),
-]

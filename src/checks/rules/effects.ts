@@ -1,5 +1,7 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { parseJson } from '../../lib/parse-json.ts'
+import type { Work } from '../generate/lab-claims.ts'
+import { countRecords, type ResponseClaim } from '../generate/response-claims.ts'
 import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../scenario/sent-requests.ts'
 import { getWriteMarker } from '../scenario/workload.ts'
 import type { Run } from './trial-runner.ts'
@@ -14,6 +16,8 @@ interface Effect {
   addsUp: boolean
   /** For a statement, this is its commit. */
   event: LabEvent
+  /** How a check finds it. */
+  work: Work
 }
 
 const WRITE = /^\s*(INSERT\s+INTO|UPDATE|DELETE\s+FROM)\s+([\w."]+)/i
@@ -31,21 +35,25 @@ export function extractSideEffects({ events, serviceOf }: Run): Effect[] {
       else if (/^\s*(COMMIT|ROLLBACK(?!\s+TO))\b/i.test(event.text)) {
         if (/^\s*C/i.test(event.text) && !event.error) effects.push(...(open ?? []).map((one) => ({ ...one, event })))
         transactions.delete(session)
-      } else (open ?? effects).push(...writeOf(event, serviceOf(event.client)))
-    } else if (event.kind === 'bus.produce' && !isHousekeeping(event))
-      effects.push({ service: serviceOf(event.from), what: `message on ${event.channel}`, addsUp: false, event })
-    else if (event.kind === 'http.request' && event.request === undefined && event.method !== 'GET')
-      effects.push({ service: serviceOf(event.from), what: `${event.method} to ${event.to}`, addsUp: false, event })
+      } else (open ?? effects).push(...writeOf(event, serviceOf))
+    } else if (event.kind === 'bus.produce' && !isHousekeeping(event)) {
+      const work = { kind: 'message', broker: event.process, channel: event.channel } as const
+      effects.push({ service: serviceOf(event.from), what: `message on ${event.channel}`, addsUp: false, event, work })
+    } else if (event.kind === 'http.request' && event.request === undefined && event.method !== 'GET') {
+      const work = { kind: 'call', from: serviceOf(event.from), to: serviceOf(event.to), method: event.method } as const
+      effects.push({ service: work.from, what: `${event.method} to ${event.to}`, addsUp: false, event, work })
+    }
   }
   return effects
 }
 
-function writeOf(event: EventOf<'db.statement'>, service: string): Effect[] {
+function writeOf(event: EventOf<'db.statement'>, serviceOf: Run['serviceOf']): Effect[] {
   const [, verb, table] = WRITE.exec(event.text) ?? []
   if (!verb || !table || event.error || !event.rows) return []
   const isInsert = /^I/i.test(verb) && !/\bON\s+CONFLICT\b/i.test(event.text)
   const what = `${verb.toUpperCase().replace(/\s+/, ' ')} ${table.replaceAll('"', '')}`
-  return [{ service, what, addsUp: isInsert || INCREMENT.test(event.text), event }]
+  const work = { kind: 'statement', database: serviceOf(event.process), what } as const
+  return [{ service: serviceOf(event.client), what, addsUp: isInsert || INCREMENT.test(event.text), event, work }]
 }
 
 export const countMatchingEffects = (effects: Effect[], { service, what }: Effect): number =>
@@ -85,4 +93,18 @@ function textsOf(write: SentRequest): string[] {
   const body = parseJson(write.request.body)
   const values = typeof body === 'object' && body !== null ? Object.values(body) : []
   return values.filter((value): value is string => typeof value === 'string' && /^[\w @.-]{3,}$/.test(value))
+}
+
+/** The claim that a read shows no fewer, or no more, records of a write than it does in the control. */
+export function claimRecords(
+  write: number,
+  { request, text }: ReadDifference,
+  bound: 'least' | 'most',
+  control: Run,
+): ResponseClaim[] {
+  const body = getResponseBody(control.sent[request]!)
+  const texts = text === undefined ? textsOf(control.sent[write]!) : [text]
+  const records = texts.map((one) => ({ kind: 'records', text: one, bound, count: countRecords(body, one) }) as const)
+  // If the write has failed, there may be nothing to read.
+  return [{ kind: bound === 'least' ? 'succeeds' : 'served' }, ...records.filter(({ count }) => count > 0).slice(0, 1)]
 }

@@ -1,4 +1,3 @@
-import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { succeeded } from '../scenario/sent-requests.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
@@ -35,9 +34,7 @@ export function judgeTasks(run: Run): RuleViolation | null {
     event: job.delivery,
     write,
     clue: { service: worker, request: write, line: 'traceback' },
-    assertions: [
-      `assert ${quotePython(`\n${type}`)} not in lab.logs(${quotePython(worker)}), ${quotePython(`${worker} raised ${type}`)}`,
-    ],
+    claim: { lab: { kind: 'never-raises', service: worker, exception: type } },
   }
 }
 

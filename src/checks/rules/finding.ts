@@ -5,8 +5,8 @@ import { explainCrash } from './crash-finding.ts'
 import { FIX_ADVICE } from './fix-advice.ts'
 import { locate, type Project } from './locate.ts'
 import type { Rule, RuleViolation } from './rule.ts'
-import { nameCheck, savedCheck } from './saved-check.ts'
 import { formatTrialTimeline } from './timeline.ts'
+import { checkTrial, nameCheck } from './trial-check.ts'
 import { TRIAL_SEED, type Run, type TrialRunner } from './trial-runner.ts'
 
 /** [E40] Turns the violation of a rule into a finding, with its line of code, its fix and its check. */
@@ -20,7 +20,6 @@ export async function describeViolation(
   const { trial } = run
   const shown = violation.write ?? violation.clue.request ?? violation.request
   const request = violation.request === undefined ? undefined : run.sent[violation.request]?.id
-  const name = nameCheck(cause)
   // The story names each request as it was sent.
   const requests = trial.requests.map((planned, i) => ({
     ...planned,
@@ -40,7 +39,7 @@ export async function describeViolation(
     steps: formatTrialTimeline(run, violation),
     ...FIX_ADVICE[violation.fix],
     ...(await locate(project, violation, run, runner)),
-    check: { name, text: savedCheck(name, violation, run, runner) },
+    check: await checkTrial(nameCheck(cause), violation, run, runner),
     // [DB10] The read has only noticed what became of the write.
     ...(write && request && { debug: { seq: write.seq } }),
   }

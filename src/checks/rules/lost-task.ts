@@ -1,12 +1,13 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
+import type { LabClaim, Work } from '../generate/lab-claims.ts'
+import { escapePattern } from '../generate/python.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { succeeded } from '../scenario/sent-requests.ts'
 import { sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
-import { extractSideEffects } from './effects.ts'
-import { findJobFunction, extractJobs, findJobSuccess, type Job } from './messages.ts'
+import { countMatchingEffects, extractSideEffects } from './effects.ts'
+import { findJobFunction, extractJobs, findJobSuccess, SUCCESSFUL_RESULT, type Job } from './messages.ts'
 import { createCrashInjection, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import type { Action } from './action.ts'
@@ -19,6 +20,9 @@ const CATCH_UP = 120 * SECOND
 const LATENCY = 100
 /** On Redis, Celery and RQ take up an abandoned task only after a time limit, which is often hours. In ms. */
 const TWO_DAYS = 48 * 3_600_000
+
+/** What differs between two lines that report the same work. */
+const NUMBERS = /[\da-f-]{8,}|\d+/g
 
 /** [E36] A task that was accepted is done, even if its worker is killed. */
 export const lostTask: Rule = {
@@ -50,21 +54,13 @@ export const lostTask: Rule = {
       if (!end || job.delivery.to !== exit.process || job.delivery.seq > exit.seq) continue
       if (isDeliveredAgain(job, run) || findJobSuccess(job, run.events)) continue
       if (end.what !== undefined && tracesOf(job, run).some(({ what }) => what === end.what)) continue
-      const { process, channel } = job.delivery
-      const times = ofKind(run.events, 'bus.deliver').filter(
-        (one) => one.channel === channel && one.queue === job.delivery.queue,
-      ).length
       return {
         title: `${formatRequestLabel(sent)} is accepted, but ${job.name} is never finished if ${worker} is killed while working on it`,
         fix: job.kind === 'message' ? 'early-ack' : job.kind,
         event: job.delivery,
         write,
         clue: { service: worker, request: write, line: 'task', task: findJobFunction(job, run.events) },
-        assertions: [
-          `deliveries = lab.events("bus.deliver", process=${quotePython(process)}, since=started)`,
-          `deliveries = [one for one in deliveries if (one.channel, one.queue) == (${quotePython(channel)}, ${quotePython(job.delivery.queue)})]`,
-          `assert len(deliveries) > ${times}, "the interrupted work was never delivered again"`,
-        ],
+        claim: { lab: claimFinished(job, end.event, spared) },
       }
     }
     return null
@@ -126,12 +122,42 @@ function endOf(job: Job, run: Run): { event: LabEvent; what?: string } | undefin
   return once.findLast(({ event }) => event.kind !== 'stdout' && event.kind !== 'stderr') ?? once.at(-1)
 }
 
+/** The claim that the last sign of a job's work is seen as often as in the run in which its worker is spared. */
+function claimFinished({ kind, name, delivery }: Job, end: LabEvent, spared: Run): LabClaim {
+  const claim = (work: Work, count: number): LabClaim => ({
+    kind: 'done',
+    work,
+    bound: 'least',
+    count,
+    meaning: `the work on ${name} was never finished`,
+  })
+  const service = spared.serviceOf(delivery.to)
+  if (end.kind === 'stdout' || end.kind === 'stderr') {
+    const line = end.text.trim().split('\n')[0]!.split(NUMBERS).map(escapePattern).join('.*')
+    const pattern = { celery: 'succeeded in', rq: 'Job OK', message: line }[kind]
+    const printed = ofKind(spared.events, 'stdout', 'stderr').filter(
+      ({ process }) => spared.serviceOf(process) === service,
+    )
+    const count = printed.filter(({ text }) => new RegExp(pattern).test(text)).length
+    return count > 0
+      ? claim({ kind: 'output', service, pattern }, count)
+      : claim({ kind: 'output', service, pattern: line }, 1)
+  }
+  if (end.kind === 'bus.produce' && kind !== 'message' && SUCCESSFUL_RESULT.test(end.body.text)) {
+    const results = ofKind(spared.events, 'bus.produce').filter(({ body }) => SUCCESSFUL_RESULT.test(body.text))
+    return claim({ kind: 'result', broker: end.process, pattern: SUCCESSFUL_RESULT.source }, results.length)
+  }
+  const effects = extractSideEffects(spared)
+  const effect = effects.findLast(({ event }) => event === end)!
+  return claim(effect.work, countMatchingEffects(effects, effect))
+}
+
 /** What a worker has done and printed since it got a job. */
 function tracesOf({ delivery }: Job, run: Run): { event: LabEvent; what: string }[] {
   const worker = run.serviceOf(delivery.to)
   const printed = ofKind(run.events, 'stdout', 'stderr')
     .filter(({ process }) => run.serviceOf(process) === worker)
-    .map((event) => ({ event, what: event.text.replaceAll(/[\da-f-]{8,}|\d+/g, '') }))
+    .map((event) => ({ event, what: event.text.replaceAll(NUMBERS, '') }))
   return [...extractSideEffects(run).filter(({ service }) => service === worker), ...printed]
     .filter(({ event }) => event.seq > delivery.seq)
     .sort((a, b) => a.event.seq - b.event.seq)

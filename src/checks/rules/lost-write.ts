@@ -1,11 +1,10 @@
 import { hasProgram } from '../../contract/lab.ts'
 import type { Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseStatus, succeeded } from '../scenario/sent-requests.ts'
 import { sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
-import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
+import { claimRecords, countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
 import { extractJobs } from './messages.ts'
 import { createCrashInjection, DISK, duringFault, getFaultedLink, OUTAGE, Plan } from './plan.ts'
 import type { Aim, RuleViolation, Rule } from './rule.ts'
@@ -113,7 +112,7 @@ async function cutAfterResponse(action: Action, link: Link, runner: TrialRunner)
 function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const lost = compareReadsAfterWrite(write, run, control).find(({ times, expected }) => times < expected)
   if (!lost) return null
-  const { request, text, expected } = lost
+  const { request } = lost
   const { from, to } = getFaultedLink(run.trial)
   const isCrash = run.trial.faults[0]?.kind === 'crash'
   const sent = run.sent[write]!
@@ -133,11 +132,7 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
     clue: isCrash
       ? { service: to, request: write, line: 'handler' }
       : { service: from, request: write, line: 'raised' },
-    assertions: [
-      text === undefined
-        ? 'assert response.ok, response.summary'
-        : `assert response.text.count(${quotePython(text)}) >= ${expected}, response.summary`,
-    ],
+    claim: { response: claimRecords(write, lost, 'least', control) },
   }
 }
 
@@ -166,8 +161,14 @@ function unsent(write: number, run: Run, control: Run): RuleViolation | null {
     event: sent.outcome!,
     write,
     clue: { service: from, request: write, line: 'raised' },
-    assertions: [
-      `assert len(lab.messages(${quotePython(broker)}, ${quotePython(channel)}, since=started)) >= ${expected.length}, "the message is lost"`,
-    ],
+    claim: {
+      lab: {
+        kind: 'done',
+        work: { kind: 'message', broker, channel },
+        bound: 'least',
+        count: expected.length,
+        meaning: 'a message was lost',
+      },
+    },
   }
 }

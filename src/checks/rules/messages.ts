@@ -45,6 +45,9 @@ function identify({ headers, body: { text }, channel, routing }: Produce): Pick<
   return { kind: 'message', id: text, name: `a message on ${channel || routing}` }
 }
 
+/** In the result that Celery or RQ stores. */
+export const SUCCESSFUL_RESULT = /"status": "SUCCESS"|"type":"1"/
+
 /** The event by which Celery or RQ reports that a job has succeeded: a line of its log, or the stored result. */
 export function findJobSuccess({ id, kind }: Job, events: readonly LabEvent[]): LabEvent | undefined {
   if (kind === 'message') return undefined
@@ -52,7 +55,7 @@ export function findJobSuccess({ id, kind }: Job, events: readonly LabEvent[]): 
     if (event.kind === 'stdout' || event.kind === 'stderr')
       return event.text.includes(`[${id}] succeeded`) || event.text.includes(`Job OK (${id})`)
     if (event.kind !== 'bus.produce' || !(event.channel + event.body.text).includes(id)) return false
-    return /"status": "SUCCESS"|"type":"1"/.test(event.body.text)
+    return SUCCESSFUL_RESULT.test(event.body.text)
   })
 }
 

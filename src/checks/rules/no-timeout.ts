@@ -1,6 +1,5 @@
 import { hasProgram } from '../../contract/lab.ts'
 import type { Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import type { Action, Link } from './action.ts'
 import { endOfFaults, sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
@@ -39,15 +38,12 @@ export const noTimeout: Rule = {
     if (!call || openCall(await runner.run({ ...run.trial, faults: [], rest: FIRST_LOOK }), to, runner)) return null
     const from = run.serviceOf(call.from)
     const request = run.sent.length - 1
-    const link = `from_=${quotePython(call.from)}, to=${quotePython(call.to)}, since=started`
     return {
       title: `${from} calls ${to} without a timeout, and is still waiting after ten minutes if ${to} hangs`,
       fix: 'timeout',
       event: call,
       clue: { service: from, request, line: 'call' },
-      assertions: [
-        `assert lab.events("http.failed", ${link}), ${quotePython(`${from} never gave up its call to ${to}`)}`,
-      ],
+      claim: { lab: { kind: 'gives-up', from, to, after: run.trial.faults[0]!.at - SECOND / 10 } },
     }
   },
 }

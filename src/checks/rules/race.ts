@@ -1,14 +1,13 @@
 import type { Trial } from '../../contract/swarm.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../scenario/sent-requests.ts'
 import type { Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects } from './effects.ts'
 import { Plan } from './plan.ts'
-import type { Rule } from './rule.ts'
+import type { Rule, RuleViolation } from './rule.ts'
 import { findPrintedException } from './printed-exception.ts'
 import type { Action } from './action.ts'
 import { linkName } from './survey.ts'
@@ -54,7 +53,7 @@ export const race: Rule = {
         title: `${label} cause status 500, although they get ${getResponseStatus(inOrder[0])} and ${second} when sent one at a time`,
         event: failed.outcome!,
         clue: { request, line: 'traceback' },
-        assertions: ['assert all(one.status != 500 for one in responses), responses'],
+        claim: { response: [{ kind: 'none-500' }] },
       }
     if (!both.every(succeeded)) return null
     if (
@@ -67,17 +66,14 @@ export const race: Rule = {
       return {
         ...common,
         title: `${label} both succeed, although the second gets ${second} when they are sent one at a time`,
-        assertions: ['assert sum(one.ok for one in responses) <= 1, responses'],
+        claim: claimOneEffect(run, control),
       }
     const field = succeeded(inOrder[1]) ? lostUpdate(both, inOrder) : undefined
     if (field === undefined) return null
     return {
       ...common,
       title: `${label} both get the same ${field}, although the values differ when they are sent one at a time`,
-      assertions: [
-        `first, second = (one.json()[${quotePython(field)}] for one in responses)`,
-        'assert first != second, "an update was lost"',
-      ],
+      claim: { response: [{ kind: 'any-succeeds' }, { kind: 'distinct', field }] },
     }
   },
 
@@ -91,6 +87,16 @@ function takesEffectOnce(run: Run, control: Run): boolean {
   return (
     usual.length > 0 && effects.every((one) => countMatchingEffects(effects, one) <= countMatchingEffects(usual, one))
   )
+}
+
+/** Both may succeed after a fix, as long as they write only once. */
+function claimOneEffect(run: Run, control: Run): RuleViolation['claim'] {
+  const [effects, usual] = [extractSideEffects(run), extractSideEffects(control)]
+  const repeated = usual.findLast((one) => countMatchingEffects(effects, one) > countMatchingEffects(usual, one))
+  if (repeated?.work.kind !== 'statement')
+    return { response: [{ kind: 'any-succeeds' }, { kind: 'at-most-one-succeeds' }] }
+  const count = countMatchingEffects(usual, repeated)
+  return { lab: { kind: 'done', work: repeated.work, bound: 'most', count, meaning: 'both requests took effect' } }
 }
 
 /** A request that first has to open a connection comes too late for a race, so a few requests at once fill the pool. */

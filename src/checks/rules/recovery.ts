@@ -1,7 +1,6 @@
 import type { FaultSpec } from '../../contract/faults.ts'
 import { getServerSystem } from '../../contract/lab.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { drawSchedule } from '../search/random-faults.ts'
@@ -89,7 +88,7 @@ async function exited(run: Run, runner: TrialRunner): Promise<RuleViolation | nu
     fix: to === DISK ? 'clean-up' : 'exit',
     event: exit,
     clue: { service, line: 'traceback' },
-    assertions: [`assert lab.running(${quotePython(service)}), lab.logs(${quotePython(service)})[-500:]`],
+    claim: { lab: { kind: 'runs', service } },
   }
 }
 
@@ -125,7 +124,7 @@ async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | n
     event: sent.outcome ?? run.log.at(-1)!,
     request,
     clue: { service: from, request, line: 'traceback' },
-    assertions: ['assert 0 < response.status < 500, response.summary'],
+    claim: { response: [{ kind: 'served', when: `although ${to} has been back for ${seconds} s` }] },
   }
 }
 
@@ -149,10 +148,14 @@ async function deaf(run: Run, runner: TrialRunner): Promise<RuleViolation | null
     fix: 'reconnect',
     event: waiting,
     clue: { service: from, line: 'connect' },
-    assertions: [
-      `lab.sleep(${(2 * LONG_QUIET) / SECOND})`,
-      `deliveries = lab.events("bus.deliver", to=${quotePython(usual!.to)}, since=started + ${Math.ceil(endOfFaults(run.trial) / SECOND)})`,
-      `assert [one for one in deliveries if one.channel == ${quotePython(usual!.channel)}], ${quotePython(`${from} has stopped consuming`)}`,
-    ],
+    claim: {
+      lab: {
+        kind: 'consumes',
+        service: from,
+        channel: usual!.channel,
+        after: endOfFaults(run.trial),
+        within: 2 * LONG_QUIET,
+      },
+    },
   }
 }

@@ -1,5 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Finding, Trial } from '../../contract/swarm.ts'
+import type { LabClaim } from '../generate/lab-claims.ts'
+import type { ResponseClaim } from '../generate/response-claims.ts'
 import type { TrialRunner, Run } from './trial-runner.ts'
 import type { FixAdviceId } from './fix-advice.ts'
 import type { Survey } from './survey.ts'
@@ -34,11 +36,8 @@ export interface RuleViolation {
   request?: number
   write?: number
   clue: Clue
-  /**
-   * The last lines of a saved check. They may use `response`, `write`, `responses` (requests that were sent at once)
-   * and `started` (the time at which the trial began).
-   */
-  assertions: string[]
+  /** What its check demands: of the response to `request`, or of the lab since the trial began. */
+  claim: { response: ResponseClaim[] } | { lab: LabClaim }
 }
 
 /** Where to look for the line of code: in what a service does from one of the trial's requests on. */

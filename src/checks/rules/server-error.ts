@@ -53,7 +53,7 @@ export function describeServerError(run: Run): RuleViolation {
     event: sent.outcome!,
     request,
     clue: { request, line: findPrintedException(run, request) === '' ? 'reply' : 'traceback' },
-    assertions: ['assert 0 < response.status < 500, response.summary'],
+    claim: { response: [{ kind: 'served', ...(isRepeat && { when: 'if it is sent a second time' }) }] },
   }
 }
 
@@ -79,7 +79,7 @@ export const unhandled: Rule = {
       event: sent.outcome!,
       request,
       clue: { service: getFaultedLink(run.trial).from, request, line: 'traceback' },
-      assertions: ['assert response.status != 500, response.summary'],
+      claim: { response: [{ kind: 'not-500' }] },
     }
   },
 }

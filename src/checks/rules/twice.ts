@@ -1,11 +1,10 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { sliceTrialEvents, ofKind, type Run } from './trial-runner.ts'
-import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
+import { claimRecords, countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
 import { extractJobs, type Job } from './messages.ts'
 import { getFaultedLink, Plan } from './plan.ts'
 import type { Aim, RuleViolation, Rule } from './rule.ts'
@@ -34,8 +33,8 @@ export const twice: Rule = {
     const control = await runner.control(run)
     if (isRetry && posts(run).length <= posts(control).length) return null
     const proof =
-      repeatedWrite(run, control) ??
       repeatedText(write, run, control) ??
+      repeatedWrite(run, control) ??
       (isRetry ? secondId(posts(run), run, posts(control), control) : null)
     if (!proof) return null
     const service = isRetry ? link.from : run.serviceOf(again!.to)
@@ -85,7 +84,7 @@ const isAtLeastOnce = ({ kind, delivery }: Job, events: LabEvent[]): boolean =>
   delivery.queue !== '' &&
   !ofKind(events, 'bus.ack').some((ack) => ack.message === delivery.message && ack.t === delivery.t)
 
-type Proof = Pick<RuleViolation, 'event' | 'assertions' | 'request'>
+type Proof = Pick<RuleViolation, 'event' | 'claim' | 'request'>
 
 /** A table that a duplicate leaves a row in, besides the one that it rightly leaves alone, is a log of attempts. */
 function repeatedWrite(run: Run, control: Run): Proof | null {
@@ -96,32 +95,27 @@ function repeatedWrite(run: Run, control: Run): Proof | null {
   const adding = effects.filter(({ addsUp, event }) => addsUp && event.t >= began)
   const repeated = adding.findLast((one) => adding.every((other) => other.service !== one.service || isRepeated(other)))
   if (!repeated) return null
-  const { what, event } = repeated
-  // The log does not say whether an upsert has added a row, and a false pass would be worse than a false failure.
-  const upsert = what.startsWith('INSERT') ? ' (ON CONFLICT DO UPDATE counts, DO NOTHING does not)' : ''
-  return {
-    event,
-    assertions: [
-      `statements = lab.events("db.statement", process=${quotePython(event.process)}, since=started)`,
-      `done = [one for one in statements if one.rows and ${quotePython(what.toLowerCase())} in one.text.lower().replace('"', "")]`,
-      `assert len(done) <= ${countMatchingEffects(usual, repeated)}, f"{len(done)} statements wrote a row${upsert}: {done}"`,
-    ],
-  }
+  const { work, event } = repeated
+  const count = countMatchingEffects(usual, repeated)
+  return { event, claim: { lab: { kind: 'done', work, bound: 'most', count, meaning: 'a request took effect twice' } } }
 }
 
 function repeatedText(write: number, run: Run, control: Run): Proof | null {
   const seen = compareReadsAfterWrite(write, run, control).find(({ times, expected }) => times > expected)
   if (!seen) return null
-  const { request, text = '', expected } = seen
-  const assertions = [`assert response.text.count(${quotePython(text)}) <= ${expected}, response.summary`]
-  return { event: run.sent[request]!.outcome!, request, assertions }
+  const { request } = seen
+  return {
+    event: run.sent[request]!.outcome!,
+    request,
+    claim: { response: claimRecords(write, seen, 'most', control) },
+  }
 }
 
 /** The first attempt went as in the control. If the last one got another id, there are two of the thing. */
 function secondId(
   calls: EventOf<'http.request'>[],
   run: Run,
-  [usual]: EventOf<'http.request'>[],
+  usualCalls: EventOf<'http.request'>[],
   control: Run,
 ): Proof | null {
   const created = (call: EventOf<'http.request'> | undefined, { events }: Run) => {
@@ -131,16 +125,15 @@ function secondId(
       ? { response, id: body['id'] }
       : undefined
   }
+  const [usual] = usualCalls
   const retry = calls.slice(1).findLast(({ path, body }) => path === usual?.path && body.text === usual.body.text)
   const [first, second] = [created(usual, control), created(retry, run)]
   if (!first || !second || first.id === second.id) return null
-  const link = `from_=${quotePython(retry!.from)}, to=${quotePython(retry!.to)}, since=started`
-  return {
-    event: second.response,
-    assertions: [
-      `calls = [one for one in lab.events("http.request", ${link}) if one.path == ${quotePython(retry!.path)}]`,
-      'keys = {value for one in calls for name, value in one.headers if "idempotency" in name.lower()}',
-      'assert len(calls) == 1 or len(keys) == 1, "the call was repeated without an idempotency key"',
-    ],
-  }
+  const { from, to, method, path, headers, scheme = 'http' } = retry!
+  const origin = `${scheme}://${headers.find(([name]) => name.toLowerCase() === 'host')?.[1] ?? to}`
+  const link = { from: run.serviceOf(from), to: run.serviceOf(to) }
+  const count = callsOn(link, control.events, control).filter(
+    (one) => one.method === method && one.path === path,
+  ).length
+  return { event: second.response, claim: { lab: { kind: 'creates', ...link, method, origin, path, count } } }
 }

@@ -82,6 +82,7 @@ function articleOf(finding: ReportedFinding): string {
     'Shortest run': steps.length > 0 ? pre(steps) : escapeMarkup(story),
     Fix: advice && escapeMarkup(advice) + (link ?? ''),
     Debugger: open && pre([open]),
+    'No check': finding.noCheck && escapeMarkup(finding.noCheck),
     Check:
       check &&
       `<details><summary><code>checks/test_${escapeMarkup(check.name)}.py</code></summary>${pre(check.text.trimEnd().split('\n'))}</details>`,

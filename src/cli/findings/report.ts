@@ -65,13 +65,14 @@ export const formatCrashLines = ({ text, lines }: CrashLines): string[] => [
 
 /** Everything about a finding but its title, as plain text. */
 export function formatFindingLines(finding: ReportedFinding): string[] {
-  const { code, crash, exception, story, steps = [], advice, lesson, open } = finding
+  const { code, crash, exception, story, steps = [], advice, lesson, open, noCheck } = finding
   return [
     ...(crash ? formatCrashLines(crash) : code ? [`${formatCodeLocation(finding)}: ${code.text}`] : []),
     ...(exception ? [exception] : []),
     ...(steps.length > 0 ? ['Shortest run:', ...steps.map((step) => `  ${step}`)] : [story]),
     ...(advice ? [`Fix: ${advice}`] : []),
     ...(lesson ? [`Lesson: ${lesson.title} (${lesson.id})`] : []),
+    ...(noCheck ? [`No check is offered. ${noCheck}`] : []),
     ...(open ? [`Debug: ${open}`] : []),
   ]
 }
@@ -109,5 +110,6 @@ function summarise(finding: Finding) {
     advice,
     lesson: lesson?.id,
     check: check?.text,
+    no_check: finding.noCheck,
   }
 }

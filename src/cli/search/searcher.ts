@@ -18,7 +18,7 @@ import { chaosLab } from '../../checks/grade/experiment/lab.ts'
 import type { Call, Project } from './messages.ts'
 import { showHostClock } from './host-clock.ts'
 import { bootLab, type SearchInside } from './labs.ts'
-import { requestsOfChecks } from './requests-of-checks.ts'
+import { createCheckRunner, requestsOfChecks } from './run-checks.ts'
 
 /** The maximum number of runs in a search for a point of no return. */
 const MAX_RUNS = 150
@@ -34,7 +34,7 @@ export class Searcher {
   readonly #honest: (factory: ProcessFactory) => ProcessFactory
   #swarm: Swarm | null = null
   #planner: Planner | null = null
-  #subject: Pick<Deps, 'project' | 'scenario'> | null = null
+  #subject: Pick<Deps, 'project' | 'scenario' | 'runCheck'> | null = null
 
   constructor(inside: SearchInside) {
     this.#inside = inside
@@ -75,7 +75,7 @@ export class Searcher {
 
   #open({ project, scenario }: Extract<Call, { kind: 'swarm.open' }>): null {
     this.#swarm?.dispose()
-    this.#subject = { project, scenario }
+    this.#subject = { project, scenario, runCheck: createCheckRunner(this.#inside, project) }
     this.#swarm = new Swarm({
       lab: project.lab,
       scenario,

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { extractActs, type Act } from '../../authoring/recording/acts.ts'
-import type { FittedCheck } from '../../authoring/recording/fit-check.ts'
-import { isHeldUp } from '../../authoring/recording/write-check.ts'
+import type { LessonCheck } from '../../authoring/recording/try-on-lesson.ts'
+import { extractActs, isHeldUp, type Act } from '../../checks/generate/acts.ts'
+import { describeFit } from '../../checks/generate/fit-check.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { commandText } from '../../views/reducers/describe.ts'
 import { useRun } from '../lab/index.ts'
@@ -56,7 +56,7 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
   const [hint, setHint] = useState('')
   const [isWithheld, setWithheld] = useState(false)
   const [limitsTime, setLimitsTime] = useState(false)
-  /** The acts with which the solution has failed. */
+  /** The acts whose check has failed its trial. */
   const [failed, setFailed] = useState('')
   const choice = `${result} ${[...chosen].join()}`
   const isForced = failed === choice
@@ -78,11 +78,11 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
         { title, hint, limitsTime, isWithheld, isForced },
         trial.current.signal,
       )
-      if (!fitted.passes && !isForced) {
+      if (fitted.problem !== null && !isForced) {
         setFailed(choice)
-        throw new Error('The solution fails this check. Did you record it on the starter?')
+        throw new Error(fitted.problem)
       }
-      toast(aboutCheck(fitted), fitted.passes ? undefined : 'degraded')
+      toast(aboutCheck(fitted), fitted.problem === null ? undefined : 'degraded')
     }
     used.set(draft, { runId, seq: wanted.at(-1)!.seq })
     onClose()
@@ -154,7 +154,7 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
         )}
         <div className={styles.actions}>
           <p role="alert">
-            {isBusy && result === 'check' ? 'Running the check on the solution, with varied test data…' : problem}
+            {isBusy && result === 'check' ? 'Trying the check on the solution and the starter…' : problem}
           </p>
           <Button onPress={onClose}>Cancel</Button>
           <Button variant="primary" type="submit" isDisabled={isBusy}>
@@ -166,15 +166,8 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
   )
 }
 
-function aboutCheck({ passes, fields, drawn, setUp }: FittedCheck): string {
-  if (!passes) return 'Added the check, but the solution fails it. Fix the check or the solution.'
-  return [
-    'Added the check, which the solution passes.',
-    setUp.length > 0 && 'The check first repeats the earlier steps that it depends on.',
-    drawn.length > 0 &&
-      `The check uses different values for ${drawn.map(({ key }) => `“${key}”`).join(', ')} on each random seed.`,
-    !fields && 'Whole response bodies are not compared, because the solution’s differed from those you recorded.',
-  ]
-    .filter(Boolean)
-    .join(' ')
+function aboutCheck(fitted: LessonCheck): string {
+  if (fitted.failure !== null) return 'Added the check, but the solution fails it. Fix the check or the solution.'
+  const starter = fitted.problem === null ? 'the starter fails it' : 'so does the starter'
+  return [`Added the check. The solution passes it, and ${starter}.`, ...describeFit(fitted)].join(' ')
 }

@@ -71,7 +71,7 @@ async function outcomesOf(found: Finding[], twins: Twins, isFixed: boolean) {
     { result() {}, log() {} },
   )
   expect(verdict.error).toBe('')
-  return verdict.results.map(({ outcome, title, message }) => ({ outcome, title, message }))
+  return verdict.results.map(({ id, outcome, title, message }) => ({ id, outcome, title, message }))
 }
 
 /** For each cause, the line that is to blame. */
@@ -142,11 +142,13 @@ describe.each(CASES)('[E30] %s', (_name, twins, expected) => {
     expect((await search(twins, true)).map(({ title }) => title)).toEqual([])
   })
 
-  it('[E41] each saved check fails on the bug, and passes on the fix', async () => {
-    expect(await outcomesOf(found, twins, false)).toMatchObject(found.map(() => ({ outcome: 'failed' })))
+  it('[E41] each saved check fails on the bug, unlike its control, and both pass on the fix', async () => {
+    const buggy = await outcomesOf(found, twins, false)
+    const isControl = ({ id }: { id: string }) => id.endsWith('_control')
+    expect(buggy).toMatchObject(buggy.map((one) => ({ outcome: isControl(one) ? 'passed' : 'failed' })))
     const fixed = await outcomesOf(found, twins, true)
     expect(fixed.filter(({ outcome }) => outcome !== 'passed')).toEqual([])
-    expect(fixed).toHaveLength(Object.keys(expected).length)
+    expect(fixed.filter((one) => !isControl(one))).toHaveLength(Object.keys(expected).length)
   })
 })
 

@@ -4,7 +4,8 @@ import type { Injected } from '../../../src/checks/scenario/schedule.ts'
 import { getResponseBody, extractSentRequests, getResponseStatus } from '../../../src/checks/scenario/sent-requests.ts'
 import { getWriteMarker } from '../../../src/checks/scenario/workload.ts'
 import { isHopeless } from '../../../src/contract/reach.ts'
-import type { SwarmNews } from '../../../src/contract/swarm.ts'
+import type { CheckResult } from '../../../src/contract/grade.ts'
+import type { Finding, SwarmNews } from '../../../src/contract/swarm.ts'
 import type { Reach } from '../../../src/contract/workload.ts'
 import { MS } from '../../../src/lib/time.ts'
 import { lab, service } from '../../kernel/fake-process.ts'
@@ -271,4 +272,27 @@ it.each([
 ])('[E21] a redirect from /items to %s counts as %s', async (to, result) => {
   const { lines } = await discover({ api: describing({ '/items': { get: {} } }, () => [307, {}, `location: ${to}`]) })
   expect(lines).toEqual([`${result} 307 GET api/items`])
+})
+
+it.each(['failed', 'passed'])('[E48] a search offers a check only if it fails on the bug: %s', async (outcome) => {
+  const api = describing({ '/a': { get: {} }, '/b': { get: {} } }, ({ line }) => [line === 'GET /a' ? 500 : 200, {}])
+  const { swarm, scenario } = await discover({ api }, { scenario: { general: true, unhandled: false } })
+  const found: Finding[] = []
+  const results = [{ id: 'a.py::test_exception_get_api_8000_a', outcome } as CheckResult]
+  await findWhatBreaks(
+    { firstSeed: 1, runs: 1, ms: 1000, known: [] },
+    {
+      swarm,
+      scenario,
+      project: { files: {}, lab: lab(service('api')) },
+      realNow: () => 0,
+      tell: (news) => void (news.kind === 'found' && found.push(news.finding)),
+      runCheck: async () => ({ results, points: 0, pointsMax: 0, error: '' }),
+    },
+  )
+  expect(found.map(({ check, noCheck }) => [check?.name, noCheck])).toEqual([
+    outcome === 'failed'
+      ? ['exception_get_api_8000_a', undefined]
+      : [undefined, expect.stringContaining('passes on the code that has the bug')],
+  ])
 })

@@ -61,7 +61,7 @@ function runnable(loaded: LoadedLesson): LoadedLesson {
 }
 
 /** Runs further checks on the solution, beside the lesson's own files in checks/. `only` selects them, as pytest's -k does. */
-export async function onSolution(
+async function onSolution(
   host: LessonHost,
   loaded: LoadedLesson,
   added: Record<string, string>,

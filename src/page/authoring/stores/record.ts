@@ -1,23 +1,19 @@
 import type { InsertResult } from '../../../authoring/editing/edit-text.ts'
 import { WITHHELD } from '../../../contract/withheld.ts'
 import { listDraftChecks } from '../../../authoring/editing/editor-files.ts'
-import { extractActs, type Act } from '../../../authoring/recording/acts.ts'
-import { fitCheck, type FittedCheck } from '../../../authoring/recording/fit-check.ts'
 import { formatExercise, withExercise, withLinks } from '../../../authoring/recording/insert-recording.ts'
 import type { LessonMarkdown } from '../../../authoring/recording/insert-recording.ts'
-import { formatCheckMarkers } from '../../../authoring/recording/write-check.ts'
+import { fitLessonCheck, type LessonCheck } from '../../../authoring/recording/try-on-lesson.ts'
+import { extractActs, isWaiting, type Act } from '../../../checks/generate/acts.ts'
+import { markForLesson, writeCheck } from '../../../checks/generate/write-check.ts'
 import { getFileText, type Files } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/swarm.ts'
 import { slug } from '../../../course/lesson/slug.ts'
 import { faultText, scopeText } from '../../../views/reducers/fault-text.ts'
 import { reveal } from './navigate.ts'
 import type { OpenDraft } from './open-draft.ts'
-import { onSolution } from './proof.ts'
 
 /** Turns what the author has done in the lab into parts of the lesson. Each function rejects with a message for them. */
-
-/** More than a lesson has by default, because official grading draws data that nobody has seen. */
-const TRIAL_SEEDS = [1, 2, 3, 4]
 
 async function textIn(draft: OpenDraft): Promise<LessonMarkdown> {
   const { draft: files, settled, isSettled } = await draft.read()
@@ -56,24 +52,22 @@ function freeCheckName(files: Files, wanted: string): string {
   return name
 }
 
-const isWaiting = (act: Act): boolean => act.type === 'http' && act.outcomes.length < act.times
-
 export interface NewCheck {
   title: string
   hint: string
   limitsTime: boolean
   isWithheld: boolean
-  /** Add it even if the solution fails it. */
+  /** Add it even if its trial shows a problem. */
   isForced: boolean
 }
 
-/** Tries the check on the solution, and adds it if that passes. Adds nothing, and never settles, once `signal` is aborted. */
+/** Adds a check if the solution passes it and the starter fails it. Adds nothing, and never settles, once `signal` is aborted. */
 export async function addCheck(
   draft: OpenDraft,
   acts: readonly Act[],
-  { isWithheld, isForced, ...about }: NewCheck,
+  { isWithheld, isForced, hint, ...about }: NewCheck,
   signal: AbortSignal,
-): Promise<FittedCheck> {
+): Promise<LessonCheck> {
   if (!acts.some((act) => act.type === 'http'))
     throw new Error('A check compares responses. Select at least one request.')
   if (acts.some(isWaiting))
@@ -84,33 +78,29 @@ export async function addCheck(
   const earlier = extractActs(draft.run.getState().events).filter(
     (act) => act.seq < acts.at(-1)!.seq && !acts.some(({ seq }) => seq === act.seq) && !isWaiting(act),
   )
-  const fitted = await fitCheck(acts, earlier, { ...about, name }, async (text) => {
-    const added = { [`checks/test_${name}.py`]: text }
-    return (await onSolution(host, reading.loaded, added, { seeds: TRIAL_SEEDS, only: `test_${name}` })).ok
-  })
+  const fitted = await fitLessonCheck(host, reading.loaded, { ...about, name, acts, earlier })
   signal.throwIfAborted()
-  if (!fitted.passes && !isForced) return fitted
+  if (fitted.problem !== null && !isForced) return fitted
   const path = `${isWithheld ? WITHHELD : 'checks'}/test_${name}.py`
-  draft.write({ [path]: fitted.text })
+  draft.write({ [path]: markForLesson(writeCheck(fitted.recipe), name, hint) })
   reveal(draft, path)
   return fitted
 }
 
-/** [AU8] Adds an exercise that shows a finding, and if it has a check, that check and a step that asks for the repair. */
+/** [AU8] Adds an exercise that shows a finding, and if it has a good check, that check and a step that asks for the repair. */
 export async function addFinding(draft: OpenDraft, finding: Finding): Promise<void> {
-  await (await draft.breaks!()).getState().open(finding.cause)
+  const { tryCheck, open } = (await draft.breaks!()).getState()
+  const hasGoodCheck = await tryCheck(finding.cause)
+  await open(finding.cause)
   // The search also sends requests to see whether all is well again.
   const acts = extractActs(draft.run.getState().events).filter(
     (act) => act.type !== 'http' || act.request.id === finding.request || /^request-/.test(act.request.id),
   )
   const text = await textIn(draft)
   const title = finding.title.replace(/\.$/, '')
-  if (finding.check === undefined) return insert(draft, withExercise(text, acts, title))
+  if (finding.check === undefined || !hasGoodCheck) return insert(draft, withExercise(text, acts, title))
   const name = freeCheckName(draft.files.getState().files, finding.check.name)
-  const hint = finding.advice ?? finding.story
-  const check = finding.check.text
-    .replace('from faultline.lab', () => 'import pytest\nfrom faultline.lab')
-    .replace(/^def test_\w+/m, () => `${formatCheckMarkers(hint)}def test_${name}`)
+  const check = markForLesson(finding.check.text, name, finding.advice ?? finding.story)
   const repair = formatExercise(
     `Repair it: ${title}`,
     [`check test_${name} passes`],

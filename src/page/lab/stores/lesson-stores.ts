@@ -28,8 +28,8 @@ export interface LessonStores {
   tryOut?: TrialRunner
   /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
   experiments?: (() => Promise<ExperimentsStore>) | undefined
-  /** Adds a first check. Only in a project of the learner's own. */
-  addCheck?(): Promise<void>
+  /** Adds a first check. Only in a project of the learner's own. Resolves to a report on its trial. */
+  addCheck?(): Promise<string>
   /** Loaded when first used; the same object from then on. */
   terminal(): Promise<TerminalStore>
   /** The shared run that the page shows; null in the learner's own work. */

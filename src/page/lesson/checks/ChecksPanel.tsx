@@ -20,6 +20,7 @@ import { useSchoolSlots } from '../../shared/school-slots.ts'
 import { useHasInstructor } from '../../shared/use-has-instructor.ts'
 import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../design/index.ts'
 import { findCurrentFailure, orderFailures } from '../help/stores/help-steps.ts'
+import { NoChecksYet } from './NoChecksYet.tsx'
 import { FirstFailure } from './FirstFailure.tsx'
 import { groupFailuresByReason } from './group-failures.ts'
 import { CheckItem, CheckItemUnderWay } from './CheckItem.tsx'
@@ -59,21 +60,7 @@ export function ChecksPanel() {
       {title}
     </Button>
   )
-  if (addCheck !== undefined && !hasChecks && status !== 'running') {
-    return (
-      <EmptyState
-        icon={<ListChecks />}
-        title="No checks yet"
-        action={
-          <Button variant="primary" size="sm" onPress={() => void addCheck()}>
-            Write the first check
-          </Button>
-        }
-      >
-        <InlineCode text="A check is a function such as `def test_orders(lab):` in `checks/test_NAME.py`." />
-      </EmptyState>
-    )
-  }
+  if (addCheck !== undefined && !hasChecks && status !== 'running') return <NoChecksYet addCheck={addCheck} />
   if (status === 'blocked') {
     return (
       <EmptyState

@@ -7,6 +7,7 @@ import type { BreaksStore, ProjectFailure } from './stores/state.ts'
 import { canEdit, useWorkspace } from '../../lab/index.ts'
 import { Button, Mark } from '../../design/index.ts'
 import { PlaceLink, TextWithLinks } from '../../panels/parts/TextWithLinks.tsx'
+import { CheckTrialStatus } from './CheckTrialStatus.tsx'
 import styles from './Breaks.module.css'
 
 /** What usually lies behind each kind of failure, if a fault has caused it. */
@@ -34,7 +35,7 @@ export function FoundItem({
   isStale: boolean
   breaks: BreaksStore
 }) {
-  const { finding, count, isShortest } = found
+  const { finding, count, isShortest, saving } = found
   // The result of a retry says nothing about later edits.
   const retried = isStale && found.retried !== 'trying' ? null : found.retried
   const { cause, title, story, rule, drawn, code, crash, exception, lesson, check } = finding
@@ -94,7 +95,12 @@ export function FoundItem({
           </Button>
         )}
         {toExercise && !isStale && !isGone && (
-          <Button size="sm" aria-description={title} isDisabled={!isEditable} onPress={() => void toExercise(finding)}>
+          <Button
+            size="sm"
+            aria-description={title}
+            isDisabled={!isEditable || saving === 'trying'}
+            onPress={() => void toExercise(finding)}
+          >
             Make it an exercise
           </Button>
         )}
@@ -103,8 +109,8 @@ export function FoundItem({
             size="sm"
             icon={<FilePlus2 aria-hidden />}
             aria-description={title}
-            isDisabled={!isEditable}
-            onPress={() => saveCheck(cause)}
+            isDisabled={!isEditable || saving === 'trying'}
+            onPress={() => void saveCheck(cause)}
           >
             Save as a check
           </Button>
@@ -116,6 +122,7 @@ export function FoundItem({
           </span>
         )}
       </div>
+      <CheckTrialStatus trial={saving} />
     </div>
   )
 }

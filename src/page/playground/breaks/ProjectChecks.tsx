@@ -6,6 +6,7 @@ import { countText } from '../../../views/reducers/units.ts'
 import type { BreaksStore, BreaksStores } from './stores/state.ts'
 import { canEdit, useCheckCount, useLessonStores, useRun, useWorkspace } from '../../lab/index.ts'
 import { Button } from '../../design/index.ts'
+import { CheckTrialStatus } from './CheckTrialStatus.tsx'
 import { SearchReport } from './SearchReport.tsx'
 import { SetUpForm } from './SetUpForm.tsx'
 import styles from './Breaks.module.css'
@@ -20,12 +21,14 @@ function Section({ breaks }: { breaks: BreaksStore }) {
   const isSearching = useStore(breaks, ({ status }) => status === 'searching')
   const isUsed = useStore(breaks, ({ status, failure }) => status !== 'idle' || failure !== null)
   const hasFound = useStore(breaks, ({ found }) => found.length > 0)
+  const writing = useStore(breaks, (state) => state.writing)
+  const isWriting = writing === 'trying'
   const isEditable = useWorkspace(({ hold }) => canEdit(hold))
   const section = useRef<HTMLElement>(null)
   // The section is near the pane's lower edge, and the report grows below it.
   useEffect(() => {
-    if (isSearching || hasFound) section.current?.scrollIntoView({ block: 'start' })
-  }, [isSearching, hasFound])
+    if (isSearching || hasFound || isWriting) section.current?.scrollIntoView({ block: 'start' })
+  }, [isSearching, hasFound, isWriting])
   const isStarted = useRun(({ status }) => status === 'running' || status === 'paused')
   const start = useRun((run) => run.start)
   // [E43] A link starts the lab, and is followed once, when that has its packages.
@@ -44,13 +47,19 @@ function Section({ breaks }: { breaks: BreaksStore }) {
       <h2 id="project-checks">Checks</h2>
       <CheckFiles />
       <div className={styles.actions}>
-        <Button size="sm" icon={<FilePlus2 aria-hidden />} isDisabled={!isEditable} onPress={newCheck}>
+        <Button
+          size="sm"
+          icon={<FilePlus2 aria-hidden />}
+          isDisabled={!isEditable || isWriting}
+          onPress={() => void newCheck()}
+        >
           New check
         </Button>
         <Button size="sm" icon={<Bug aria-hidden />} onPress={isSearching ? stop : () => void search()}>
           {isSearching ? 'Stop searching' : 'Find what breaks'}
         </Button>
       </div>
+      <CheckTrialStatus trial={writing} />
       {!isUsed && <p className={styles.soft}>“Find what breaks” injects faults to expose bugs your checks miss.</p>}
       <SetUpForm breaks={breaks} isEditable={isEditable} />
       <SearchReport breaks={breaks} />

@@ -1,8 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../../../src/checks/scenario/scenario.ts'
+import type { CheckRequest, CheckResult } from '../../../../src/contract/grade.ts'
 import type { SwarmListener } from '../../../../src/contract/runtime.ts'
 import type { Finding, SwarmRequest } from '../../../../src/contract/swarm.ts'
 import { createStores } from '../../../../src/page/shell/stores/stores.ts'
+import type { FakeRun } from '../../fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from '../../fakes.ts'
 
 const FILES = { 'compose.yaml': 'services: {}\n', 'orders/main.py': 'app = 1\n' }
@@ -30,8 +32,23 @@ const ORDER = {
   body: '{"item":"a: \\"b\\"", "gift": true,\n"id": 12345678901234567890}',
 }
 
+function emitOrder(run: FakeRun, id: string, status: number): void {
+  const ends = { t: 1, process: 'orders', exchange: 1, conn: 1, from: 'orders', to: 'client', sent: 0 }
+  run.emit(
+    { kind: 'command', t: 0, process: '', step: 0, command: { type: 'http', request: { ...ORDER, id } } },
+    { ...ends, kind: 'http.response', request: id, status, headers: [], body: { text: '', size: 0 } },
+  )
+}
+
 async function openProject(files: Record<string, string> = FILES) {
   const { ports, runtime } = fakeBrowser().tab()
+  /** Decides what becomes of a check that is tried. */
+  const trial = { passes: (_request: CheckRequest): boolean => true }
+  runtime.check = async (request) => {
+    const outcome = trial.passes(request) ? 'passed' : 'failed'
+    const result = { id: 'a.py::test_ended', outcome, message: 'it is wrong' } as CheckResult
+    return { results: [result], points: 0, pointsMax: 0, error: '' }
+  }
   const swarms: (SwarmRequest & SwarmListener & { end(): void })[] = []
   runtime.swarm = (request, listener) => new Promise((end) => void swarms.push({ ...request, ...listener, end }))
   const app = createStores(
@@ -54,15 +71,9 @@ async function openProject(files: Record<string, string> = FILES) {
   }
   const sendOrder = async (id: string, status: number) => {
     await stores.run.getState().start()
-    const ends = { t: 1, process: 'orders', exchange: 1, conn: 1, from: 'orders', to: 'client', sent: 0 }
-    runtime
-      .last()
-      .emit(
-        { kind: 'command', t: 0, process: '', step: 0, command: { type: 'http', request: { ...ORDER, id } } },
-        { ...ends, kind: 'http.response', request: id, status, headers: [], body: { text: '', size: 0 } },
-      )
+    emitOrder(runtime.last(), id, status)
   }
-  return { ...stores, app, runtime, breaks, swarmOf, search, sendOrder }
+  return { ...stores, app, runtime, breaks, swarmOf, search, sendOrder, trial }
 }
 
 describe('[PG18] a new check', () => {
@@ -70,7 +81,7 @@ describe('[PG18] a new check', () => {
     const { breaks, workspace, run, sendOrder } = await openProject()
     await sendOrder('mine', 201)
     await run.getState().start()
-    breaks().newCheck()
+    await breaks().newCheck()
     const { files, active } = workspace.getState()
     expect(files[active]).toContain(
       '    response = lab.post("http://orders:8001/orders", json={"item": "a: \\"b\\"", "gift": True, "id": 12345678901234567890})\n    assert response.status == 201',
@@ -80,11 +91,58 @@ describe('[PG18] a new check', () => {
   it('calls each service if only a swarm has sent requests, and overwrites nothing', async () => {
     const { breaks, workspace, sendOrder } = await openProject({ ...FILES, 'checks/test_project.py': '# mine' })
     await sendOrder('request-1', 500)
-    breaks().newCheck()
+    await breaks().newCheck()
     const { files } = workspace.getState()
     expect(files['checks/test_project.py']).toBe('# mine')
     expect(files['checks/test_project_2.py']).toContain('lab.get("http://payments:8001/")')
   })
+
+  it('expects the response that came after the last edit', async () => {
+    const { breaks, workspace, runtime, sendOrder, trial } = await openProject()
+    await sendOrder('first', 404)
+    const files = { 'orders/main.py': 'app = 2\n' }
+    workspace.getState().edit('orders/main.py', files['orders/main.py'])
+    runtime
+      .last()
+      .emit({ kind: 'command', t: 2, process: '', step: 1, command: { type: 'restart', process: 'orders', files } })
+    emitOrder(runtime.last(), 'second', 200)
+    trial.passes = ({ run }) => run.files['orders/main.py'] === files['orders/main.py']
+    expect(await breaks().newCheck()).toContain('Your code from before the edit fails it.')
+    const text = workspace.getState().files['checks/test_project.py']
+    expect(text).toContain('response.status == 200')
+    expect(text).not.toContain('404')
+  })
+
+  it('[E48] is not added if the code fails it', async () => {
+    const { breaks, workspace, sendOrder, trial } = await openProject()
+    await sendOrder('mine', 201)
+    trial.passes = () => false
+    await breaks().newCheck()
+    expect(breaks().writing).toEqual({ isAdded: false, report: expect.stringContaining('it is wrong') })
+    expect(workspace.getState().files).toEqual(FILES)
+  })
+})
+
+it('[E41] [E48] a finding’s check is saved only if it fails on the bug, and passes on a fix', async () => {
+  const { breaks, search, swarmOf, workspace, trial } = await openProject()
+  const check = { name: 'ended', text: '# check' }
+  const swarm = await search()
+  workspace.getState().edit('orders/main.py', 'app = 2\n')
+  swarm.news({ kind: 'found', finding: { ...FINDING, check }, isShortest: true })
+  const save = async (passes: typeof trial.passes) => {
+    trial.passes = passes
+    await breaks().saveCheck(FINDING.cause)
+    return [breaks().found[0]!.saving, workspace.getState().files['checks/test_ended.py']]
+  }
+  const refused = (reason: string) => [{ isAdded: false, report: expect.stringContaining(reason) }, undefined]
+  expect(await save(() => true)).toEqual(refused('passes on the code that has the bug'))
+
+  ;(await swarmOf(breaks().retry(FINDING.cause))).news({ kind: 'passed', recording: FINDING.recording })
+  expect(await save(() => false)).toEqual(refused('fails on the fixed code'))
+  expect(await save((request) => request.run.files['orders/main.py'] === 'app = 2\n')).toEqual([
+    { isAdded: true, report: 'Added the check. It fails on the code with this bug, and passes on your fix.' },
+    check.text,
+  ])
 })
 
 describe('[PG19] a search', () => {

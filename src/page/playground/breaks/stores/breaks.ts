@@ -1,19 +1,19 @@
 import { createStore } from 'zustand/vanilla'
-import { extractCommands } from '../../../../contract/extract-commands.ts'
+import { generateProjectCheck, type ProjectCheck } from '../../../../checks/generate/project-check.ts'
+import { explain, tryBugCheck, type RunCheck } from '../../../../checks/generate/try-check.ts'
 import { MAX_FAILURE_LENGTH } from '../../../../contract/link.ts'
 import type { Finding, Scenario, SwarmNews, SwarmTask } from '../../../../contract/swarm.ts'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { ChecksInputs } from '../../../lab/stores/checks.ts'
-import { getFileText, type RunRequest, type SourceProblem } from '../../../shared/stores/contract.ts'
+import { getFileText, type Files, type RunRequest, type SourceProblem } from '../../../shared/stores/contract.ts'
 import { toUnreachableFailure, type Failure } from '../../../lab/stores/run/failures.ts'
-import { readValidLab, buildRunRequest } from '../../../lab/stores/run/request.ts'
+import { readValidLab, buildGradedRun, buildRunRequest } from '../../../lab/stores/run/request.ts'
 import type { RunControl } from '../../../lab/stores/run/index.ts'
 import type { UiStore } from '../../../lab/stores/ui.ts'
 import type { WorkspaceStore } from '../../../lab/stores/workspace.ts'
-import { mergeSentRequests, type SentRequest } from './sent-requests.ts'
+import { followSentRequests } from './sent-requests.ts'
 import { SWARM_FILE } from './set-up.ts'
 import { showRecording } from './show-recording.ts'
-import { newCheckPath, starterCheck } from './starter-check.ts'
 import { isNoBug, isEditedSince } from './state.ts'
 import type { BreaksState, BreaksStore, ProjectFailure, BreaksPorts } from './state.ts'
 
@@ -24,6 +24,7 @@ const DAMAGED_LINK: Failure = {
   detail: 'It may have been cut off.',
   help: 'Run `faultline open` with `--finding` again, and copy the whole address.',
 }
+const TRIED_FILE = 'checks/test_new.py'
 const NOTHING_YET = { searched: null, plan: null, runs: 0, faults: [], found: [] }
 
 interface Project extends Pick<ChecksInputs, 'lesson' | 'files' | 'checks'> {
@@ -55,20 +56,13 @@ export function createBreaks(
   /** Cancels the search or the retry that is under way. */
   let working = new AbortController()
   let nextSeed = 1
-  let sent = mergeSentRequests([], run.store.getState().replaced?.commands ?? [])
-
-  /** The learner's requests, including those of runs that have been replaced since the project was opened. */
-  const sentSoFar = (): SentRequest[] => {
-    const { events } = run.store.getState()
-    return mergeSentRequests(sent, extractCommands(events), events)
-  }
-  run.store.subscribe(({ events }, { events: before }) => {
-    if (events !== before) sent = mergeSentRequests(sent, extractCommands(before), before)
-  })
+  const sent = followSentRequests(run.store)
 
   /** The present files with their lab, and what their swarm.yaml says. `text` replaces that file. */
-  async function present(text?: string): Promise<{ on: RunRequest; scenario: Scenario | null }> {
-    const files = project.files()
+  async function present(
+    text?: string,
+    files = project.files(),
+  ): Promise<{ on: RunRequest; scenario: Scenario | null }> {
     const { lab, problems } = await readValidLab(files, ports)
     if (lab === null) throw new Blocked(problems)
     const written = text ?? getFileText(files, SWARM_FILE)
@@ -78,13 +72,48 @@ export function createBreaks(
   }
   const swarmText = (): string => getFileText(workspace.getState().files, SWARM_FILE) ?? ''
 
+  /** Runs a generated check as Check would, beside the learner's own run. */
+  const runnerFor =
+    (on: RunRequest, seeds = project.lesson.seeds): RunCheck =>
+    async (text, listener) => {
+      const request = {
+        run: buildGradedRun(ports.newId(), on.files, on.lab, project.lesson),
+        checks: { [TRIED_FILE]: text },
+        seeds,
+      }
+      const world = await ports.loadWorld(project.lesson.id)
+      const verdict = await ports.runtime.check(request, { ...listener, signal: closed }, world)
+      closed.throwIfAborted()
+      return verdict
+    }
+
+  async function generateCheck(): Promise<ProjectCheck> {
+    const { on } = await present()
+    const { seeds } = project.lesson
+    // A further seed shows which values are random.
+    const more = [...seeds, Math.max(...seeds) + 1]
+    const runOn =
+      (files: Files): RunCheck =>
+      async (text, listener) =>
+        runnerFor((await present(undefined, files)).on, more)(text, listener)
+    return generateProjectCheck({ files: on.files, lab: on.lab, stretches: sent.stretches(), runOn })
+  }
+
+  function addCheckFile(name: string, text: string): void {
+    const { files, applyEdits } = workspace.getState()
+    const path = findFreePath(files, name)
+    applyEdits({ [path]: text }, path)
+    ui.getState().showSheet('code')
+  }
+
   return createStore<BreaksState>()((set, get) => {
     const foundBy = (cause: string) => get().found.find(({ finding }) => finding.cause === cause)
     const change = (cause: string, part: Partial<ProjectFailure>) =>
       set({ found: get().found.map((one) => (one.finding.cause === cause ? { ...one, ...part } : one)) })
     const record = (finding: Finding, on: RunRequest, isShortest: boolean) => {
-      if (foundBy(finding.cause)) return change(finding.cause, { finding, run: on, isShortest, retried: null })
-      const added: ProjectFailure = { finding, run: on, isShortest, count: 1, retried: null }
+      const seen = { finding, run: on, buggy: on, isShortest, retried: null }
+      if (foundBy(finding.cause)) return change(finding.cause, seen)
+      const added: ProjectFailure = { ...seen, count: 1, saving: null }
       set({ found: [...get().found, added].sort((a, b) => rankOf(a.finding) - rankOf(b.finding)) })
     }
 
@@ -134,7 +163,7 @@ export function createBreaks(
     const searchTask = (scenario: Scenario | null): SwarmTask => ({
       kind: 'search',
       scenario,
-      sent: sentSoFar(),
+      sent: sent.requests(),
       checks: { ...project.checks() },
       firstSeed: get().runs === 0 ? 1 : nextSeed,
       known: get().found.map(({ finding }) => finding.cause),
@@ -145,6 +174,7 @@ export function createBreaks(
       status: 'idle',
       phase: 'starting',
       failure: null,
+      writing: null,
       budget: BUDGET.runs,
       ...NOTHING_YET,
 
@@ -203,13 +233,26 @@ export function createBreaks(
         }
       },
 
-      saveCheck(cause) {
-        const check = foundBy(cause)?.finding.check
-        if (check === undefined) return
-        const { files, applyEdits } = workspace.getState()
-        const path = newCheckPath(files, check.name)
-        applyEdits({ [path]: check.text }, path)
-        ui.getState().showSheet('code')
+      async tryCheck(cause) {
+        const found = foundBy(cause)
+        if (found?.finding.check === undefined || found.saving === 'trying') return false
+        change(cause, { saving: 'trying' })
+        const fixed = found.retried === 'gone' ? runnerFor(found.run) : undefined
+        const problem = await tryBugCheck(found.finding.check, runnerFor(found.buggy), fixed).catch(describeTrialError)
+        change(cause, {
+          saving: problem === null ? null : { isAdded: false, report: `No check was added. ${problem}` },
+        })
+        return problem === null
+      },
+
+      async saveCheck(cause) {
+        const found = foundBy(cause)
+        if (found?.finding.check === undefined || !(await get().tryCheck(cause))) return
+        addCheckFile(found.finding.check.name, found.finding.check.text)
+        const passes = found.retried === 'gone' ? ', and passes on your fix' : ''
+        change(cause, {
+          saving: { isAdded: true, report: `Added the check. It fails on the code with this bug${passes}.` },
+        })
       },
 
       async retry(cause) {
@@ -245,11 +288,16 @@ export function createBreaks(
         workspace.getState().applyEdits({ [SWARM_FILE]: text })
       },
 
-      newCheck() {
-        const { files, applyEdits } = workspace.getState()
-        const path = newCheckPath(files)
-        applyEdits({ [path]: starterCheck(run.store.getState().lab, files, sentSoFar()) }, path)
-        ui.getState().showSheet('code')
+      async newCheck() {
+        if (get().writing === 'trying') return ''
+        set({ writing: 'trying' })
+        const { text, report } = await generateCheck().catch((error: unknown) => ({
+          text: null,
+          report: `No check was added. ${describeTrialError(error)}`,
+        }))
+        if (text !== null) addCheckFile('project', text)
+        set({ writing: { isAdded: text !== null, report } })
+        return report
       },
     }
   })
@@ -260,6 +308,19 @@ const rankOf = (finding: Finding): number => (finding.drawn.length === 0 ? 0 : i
 
 const shortened = (text: string): string =>
   text.length > MAX_FAILURE_LENGTH ? `${text.slice(0, MAX_FAILURE_LENGTH - 1)}…` : text
+
+/** A path in checks/ that is still free. */
+function findFreePath(files: Readonly<Files>, name: string): string {
+  for (let n = 1; ; n++) {
+    const path = `checks/test_${name}${n === 1 ? '' : `_${n}`}.py`
+    if (files[path] === undefined) return path
+  }
+}
+
+const describeTrialError = (error: unknown): string =>
+  error instanceof Blocked
+    ? `${error.failure.title}. ${error.failure.detail}`
+    : explain('The check could not be tried', { message: getErrorMessage(error) })
 
 function failureOf(error: unknown): Failure {
   if (error instanceof Blocked) return error.failure

@@ -1,28 +1,49 @@
+import { splitAtEdits, type Stretch } from '../../../../checks/generate/project-check.ts'
+import { extractCommands } from '../../../../contract/extract-commands.ts'
 import type { PlainRequest } from '../../../../contract/swarm.ts'
-import type { LabEvent, TimedCommand } from '../../../shared/stores/contract.ts'
+import type { RunState, RunStore } from '../../../lab/stores/run/state.ts'
+import type { TimedCommand } from '../../../shared/stores/contract.ts'
 
-/** A request of the learner's, with the status of its response if that is known. */
-export interface SentRequest extends PlainRequest {
-  status?: number | undefined
+/** What the learner has sent, including in runs that have been replaced since the project was opened. */
+export interface SentSoFar {
+  /** Each is listed once, where it was first sent. */
+  requests(): PlainRequest[]
+  stretches(): Stretch[]
 }
 
 /** The ids that a swarm gives its requests. They are in the learner's run after a failure was opened. */
-const OF_SWARM = /^(first|request|read|after|last|invariant)-\d+$/
+const OF_SWARM = /^(setup|first|request|read|after|last|invariant)-\d+$/
+/** Each has a version of the files. */
+const MAX_STRETCHES = 20
 
-/** Adds the requests among a run's commands to those that are known. Each is listed once, where it was first sent. */
-export function mergeSentRequests(
-  known: readonly SentRequest[],
-  commands: readonly TimedCommand[],
-  events: readonly LabEvent[] = [],
-): SentRequest[] {
-  const statuses = new Map(
-    events.flatMap((event) => (event.kind === 'http.response' ? [[event.request, event.status]] : [])),
-  )
-  const sent = commands.flatMap(({ command }): SentRequest[] => {
-    if (command.type !== 'http' || OF_SWARM.test(command.request.id)) return []
-    const { id, method, url, headers, body } = command.request
-    return [{ method, url, headers, body, status: statuses.get(id) }]
+const isOfSwarm = (command: TimedCommand['command']): boolean =>
+  command.type === 'http' && OF_SWARM.test(command.request.id)
+
+export function followSentRequests(run: RunStore): SentSoFar {
+  let requests = mergeRequests([], run.getState().replaced?.commands ?? [])
+  let stretches: Stretch[] = []
+  run.subscribe(({ events }, before) => {
+    if (events === before.events) return
+    requests = mergeRequests(requests, extractCommands(before.events))
+    stretches = [...stretches, ...stretchesOf(before)].slice(-MAX_STRETCHES)
+  })
+  return {
+    requests: () => mergeRequests(requests, extractCommands(run.getState().events)),
+    stretches: () => [...stretches, ...stretchesOf(run.getState())],
+  }
+}
+
+function stretchesOf({ began, events }: RunState): Stretch[] {
+  const own = events.filter((event) => event.kind !== 'command' || !isOfSwarm(event.command))
+  return began === null ? [] : splitAtEdits(began.files, own)
+}
+
+function mergeRequests(known: readonly PlainRequest[], commands: readonly TimedCommand[]): PlainRequest[] {
+  const sent = commands.flatMap(({ command }): PlainRequest[] => {
+    if (command.type !== 'http' || isOfSwarm(command)) return []
+    const { method, url, headers, body } = command.request
+    return [{ method, url, headers, body }]
   })
   const same = Map.groupBy([...known, ...sent], ({ method, url, body }) => JSON.stringify([method, url, body]))
-  return [...same.values()].map((all) => all.find(({ status }) => status !== undefined) ?? all[0]!)
+  return [...same.values()].map((all) => all[0]!)
 }

@@ -5,11 +5,17 @@ import type { Failure } from '../../../lab/stores/run/failures.ts'
 import type { LabPorts } from '../../../lab/stores/ports.ts'
 import type { LessonStores } from '../../../lab/stores/lesson-stores.ts'
 
+/** [E48] The trial of a generated check, and what the learner is told about it. */
+export type CheckTrial = 'trying' | { isAdded: boolean; report: string }
+
 /** One way in which the project has failed. */
 export interface ProjectFailure {
   finding: Finding
   /** The files and the lab of the finding's recording: those on which it was found, or last tried again. */
   run: RunRequest
+  /** Those on which it was last seen. */
+  buggy: RunRequest
+  saving: CheckTrial | null
   /** How many of the search's runs failed in this way. */
   count: number
   /** False while its run is being shortened, or if the search was stopped before. */
@@ -66,6 +72,8 @@ export interface BreaksState {
   faults: readonly string[]
   /** Failures that need no fault come first. */
   found: readonly ProjectFailure[]
+  /** That of the latest "New check". */
+  writing: CheckTrial | null
 
   /** Searches the present files from the first seed. Opens the first failure as soon as it has been shortened. */
   search(): Promise<void>
@@ -78,8 +86,10 @@ export interface BreaksState {
   debug(cause: string): Promise<void>
   /** [E43] Takes over the finding of a link, and debugs it on the present files. */
   debugLinked(link: string): Promise<void>
-  /** Writes a finding's check into checks/, and shows it. */
-  saveCheck(cause: string): void
+  /** [E48] Tries a finding's check. Resolves to whether it is good; if not, its `saving` says why. */
+  tryCheck(cause: string): Promise<boolean>
+  /** If a finding's check is good, writes it into checks/, and shows it. */
+  saveCheck(cause: string): Promise<void>
   /** Only in the draft of a lesson: turns a finding into an exercise. */
   toExercise?(finding: Finding): Promise<void>
   /** Repeats a failure on the present files, and opens the run. */
@@ -87,8 +97,8 @@ export interface BreaksState {
   setUp(): Promise<SetUp>
   /** Writes the set-up into swarm.yaml. Rejects if it has a mistake. */
   saveSetUp(setUp: SetUp): Promise<void>
-  /** Writes a check for the project's services into checks/, and shows it. */
-  newCheck(): void
+  /** [PG18] Does the same with a check of the learner's requests. Resolves to the report on its trial. */
+  newCheck(): Promise<string>
 }
 
 export type BreaksStore = StoreApi<BreaksState>

@@ -1,3 +1,5 @@
+import type { RunCheck } from '../../checks/generate/try-check.ts'
+import { runChecks, type CheckDeps } from '../../checks/grade/run-checks.ts'
 import type { Files } from '../../contract/files.ts'
 import { JUDGE_LIMITS } from '../../contract/limits.ts'
 import type { PlainRequest } from '../../contract/swarm.ts'
@@ -10,6 +12,23 @@ import { makeWorld } from './labs.ts'
 
 const SEED = 1
 
+const checkDepsOf = (inside: SandboxContext): CheckDeps => ({
+  createWorld: (run, onEvents) => makeWorld(inside, run, onEvents),
+  judge: (spec, call, onOutput) =>
+    runProgram({ ...spec, name: 'judge', call, limits: JUDGE_LIMITS }, inside.pool, inside.platform, onOutput),
+  realNow: inside.platform.realNow,
+})
+
+/** Runs a generated check on a project, as `faultline test` would. */
+export const createCheckRunner =
+  (inside: SandboxContext, { files, lab }: Project): RunCheck =>
+  (text, listener) =>
+    runChecks(
+      { run: runRequest(files, lab, SEED), checks: { 'checks/test_generated.py': text }, seeds: [SEED] },
+      checkDepsOf(inside),
+      listener,
+    )
+
 /** Returns the different requests that a project's checks send. They show which traffic its author expects. */
 export async function requestsOfChecks(
   inside: SandboxContext,
@@ -18,12 +37,7 @@ export async function requestsOfChecks(
 ): Promise<PlainRequest[]> {
   const { verdict, requests } = await recordChecks(
     { run: runRequest(files, lab, SEED), checks, seeds: [SEED] },
-    {
-      createWorld: (run, onEvents) => makeWorld(inside, run, onEvents),
-      judge: (spec, call, onOutput) =>
-        runProgram({ ...spec, name: 'judge', call, limits: JUDGE_LIMITS }, inside.pool, inside.platform, onOutput),
-      realNow: inside.platform.realNow,
-    },
+    checkDepsOf(inside),
   )
   if (verdict.error !== '') throw new Error(`the checks, whose requests drive the lab, could not run: ${verdict.error}`)
   return requests

@@ -1,17 +1,18 @@
 import type { HttpRequest, WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
-import type { Ns } from '../../lib/time.ts'
+import { SECOND, type Ns } from '../../lib/time.ts'
 
 /** What became of a request. `status` is 0 if no response came. */
-interface Outcome {
+export interface Outcome {
   status: number
+  headers: [string, string][]
   body: string
   elapsed: Ns
 }
 
 type CommandOf<T extends WorldCommand['type']> = Extract<WorldCommand, { type: T }>
 
-/** Something that the author did to the lab. `seq` is that of its event in the log. */
+/** Something that was done to the lab. `seq` is that of its event in the log. */
 export type Act = { seq: number; at: Ns } & (
   | { type: 'http'; request: HttpRequest; outcomes: Outcome[]; times: number }
   | CommandOf<'arm' | 'clear' | 'crash' | 'stop' | 'restart' | 'kubectl' | 'publish'>
@@ -37,12 +38,25 @@ export function extractActs(events: readonly LabEvent[]): Act[] {
         acts.push({ ...command, seq, at } as Act)
     } else if (event.kind === 'http.response' || event.kind === 'http.failed' || event.kind === 'client.failed') {
       const act = sent.get(event.request ?? '')
-      const response = event.kind === 'http.response' ? event : { status: 0, body: { text: '' } }
-      act?.outcomes.push({ status: response.status, body: response.body.text, elapsed: event.t - act.at })
+      act?.outcomes.push(toOutcome(event, act.at))
     }
   }
   return acts
 }
+
+/** Reads the event that has ended a request which was sent at `at`. */
+export const toOutcome = (event: LabEvent, at: Ns): Outcome =>
+  event.kind === 'http.response'
+    ? { status: event.status, headers: event.headers, body: event.body.text, elapsed: event.t - at }
+    : { status: 0, headers: [], body: '', elapsed: event.t - at }
+
+export const isWaiting = (act: Act): boolean => act.type === 'http' && act.outcomes.length < act.times
+
+/** Computing takes no virtual time, so such a response has waited for something. */
+export const isHeldUp = (act: Act): boolean =>
+  act.type === 'http' &&
+  act.times === 1 &&
+  act.outcomes.some(({ status, elapsed }) => status > 0 && elapsed > 0.2 * SECOND)
 
 /** Such as GET /orders/o-1. */
 export function requestLine({ method, url }: Pick<HttpRequest, 'method' | 'url'>): string {
