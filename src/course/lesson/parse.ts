@@ -1,9 +1,10 @@
 import { getFileText, type Files } from '../../contract/files.ts'
 import { CLUSTER_FILE } from '../../contract/cluster-files.ts'
 import { findComposeFile } from '../../lab/compose/compose-files.ts'
-import type { SourceProblem } from '../../contract/lab.ts'
+import type { Lab, SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { isCluster, readLab } from '../../lab/read-lab.ts'
+import { defineSameLab } from '../../lab/reload/affected-services.ts'
 import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import type { MarkdownExtras } from './markdown-extras.ts'
 import { readFrontmatter, type ParsedFrontmatter } from './frontmatter.ts'
@@ -98,7 +99,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     requests,
     files: Object.keys(targets.files),
     checks: namesOfChecks(checks),
-    services: (milestone ? readLab(overlay(start, solution)).lab : lab)?.services.map(({ name }) => name) ?? [],
+    services: listServices(lab, start, solution),
   }
   const inText = createList()
   const { prose, predictions, script, ...text } = renderProse(front.body, {
@@ -171,6 +172,13 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     ...(reviews.length === 0 ? {} : { reviews }),
     ...(Object.keys(images).length === 0 ? {} : { images }),
   }
+}
+
+/** The text may name a service that the learner has yet to add. */
+function listServices(starter: Lab | null, start: Files, solution: Files): string[] {
+  const solved = overlay(start, solution)
+  const labs = defineSameLab(start, solved) ? [starter] : [starter, readLab(solved).lab]
+  return [...new Set(labs.flatMap((lab) => lab?.services.map(({ name }) => name) ?? []))]
 }
 
 /** Adds the file that chooses a cluster, unless the starter and the solution are clusters without it. */
