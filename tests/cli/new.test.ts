@@ -97,6 +97,20 @@ it('[G7] a lesson can start from a template, or where another ends', { timeout: 
   expect(readdirSync(path.join(dir, 'lessons/01-rest'))).not.toContain('04-other')
 })
 
+it('[G7] a lesson from another keeps its settings, and says which variant it has copied', async () => {
+  const dir = empty()
+  const text = (name: string) => path.join(dir, 'lessons/01-rest', name, 'lesson.md')
+  const settings = 'editable: solution\nmachinesDiffer: false\nruntime: webcontainer\n'
+  await faultline(dir, 'new', 'course', '.', 'REST')
+  const first = readFileSync(text('01-hello'), 'utf8').replace(/^seeds: .*/m, 'seeds: [4, 5]')
+  writeFileSync(text('01-hello'), first.replace('\nopen:', `\n${settings}draw: {item: [teapot, kettle]}\nopen:`))
+  expect(await faultline(dir, 'new', 'lesson', '01-rest', 'Again', '--from', 'hello')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('hello has variants, and only its first is copied: item teapot.'),
+  })
+  for (const kept of [settings, 'seeds: [4, 5]\n']) expect(readFileSync(text('02-again'), 'utf8')).toContain(kept)
+})
+
 it('[G7] what cannot be begun is told with the way out', async () => {
   const dir = empty()
   const first = await faultline(dir, 'new', 'lesson', '04-resilience', 'Retries')

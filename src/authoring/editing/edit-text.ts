@@ -36,6 +36,13 @@ export const withoutKeys = (source: string, keys: readonly string[]): string =>
     ? withFront(source, (front) => keys.forEach((key) => front.delete(key)))
     : source
 
+/** Sets those of `keys` that `values` has. */
+export const withKeysOf = <T>(source: string, values: T, keys: readonly (keyof T & string)[]): string =>
+  withFront(source, (front) => {
+    for (const key of keys)
+      if (values[key] !== undefined) front.set(key, front.createNode(values[key], { flow: key === 'seeds' }))
+  })
+
 /** [G80] Lets edits count in the whole service, apart from these files and folders. */
 export const withLocked = (source: string, locked: readonly string[]): string =>
   withFront(source, (front) => {

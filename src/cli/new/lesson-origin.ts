@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { draftToFolder } from '../../authoring/editing/draft.ts'
-import { withLocked } from '../../authoring/editing/edit-text.ts'
+import { withKeysOf } from '../../authoring/editing/edit-text.ts'
+import { applyFirstDraw } from '../../authoring/editing/editor-files.ts'
 import { projectDraft } from '../../authoring/editing/new-drafts.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { getFileText, selectTextFiles, type Files } from '../../contract/files.ts'
@@ -14,6 +15,7 @@ import { readFiles, readTemplates } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { formatCodeList } from '../../lab/problems.ts'
 import { runnableLesson } from '../../node/find-lessons.ts'
+import { warnOnce } from '../../node/warnings.ts'
 
 /** [G7] Returns a lesson that starts as a template, with the template's checks. `root`: the folder that has lessons/. */
 export async function draftFromTemplate(title: string, name: string, root: string): Promise<Files> {
@@ -35,12 +37,17 @@ export async function draftFromTemplate(title: string, name: string, root: strin
   return draftToFolder(draft).files
 }
 
-/** [G7] Returns a lesson that starts as another's solution, with that lesson's checks, requests, faults and locks. */
+/** The keys that say how a lesson's services run and which edits count, and that therefore go with its files. */
+const INHERITED = ['editable', 'locked', 'machinesDiffer', 'runtime', 'seeds'] as const
+
+/** [G7] Returns a lesson that starts as another's solution, with that lesson's checks, requests and faults. */
 export async function draftFromLesson(title: string, given: string, root: string): Promise<Files> {
-  const { lesson, folder } = await runnableLesson(given)
+  const { lesson, folder, drawn } = await runnableLesson(given)
   if (lesson.sitting) throw new UsageError(`${given} is a drill or an exam, so it has no solution to start from.`)
   const own = await readFiles(folder, [])
-  const { template: name, locked } = readFrontmatter(getFileText(own, 'lesson.md')!, 'lesson.md', []).data!
+  if (drawn) warnOnce(describeVariant(given, drawn))
+  const front = readFrontmatter(getFileText(applyFirstDraw(own), 'lesson.md')!, 'lesson.md', []).data!
+  const { template: name } = front
   const base = name === undefined ? undefined : (await readTemplates([BUILT_IN, root]))[name]
   const solved = overlay(buildStarterFiles(lesson), lesson.solution)
   const { requests, faults, checks, points } = lesson
@@ -55,9 +62,14 @@ export async function draftFromLesson(title: string, given: string, root: string
   })
   return {
     ...draftToFolder(draft).files,
-    ...(locked && { 'lesson.md': withLocked(getFileText(draft, 'lesson.md')!, locked) }),
+    'lesson.md': withKeysOf(getFileText(draft, 'lesson.md')!, front, INHERITED),
     ...(own['world.ts'] !== undefined && { 'world.ts': own['world.ts'] }),
   }
+}
+
+function describeVariant(given: string, drawn: Record<string, string>): string {
+  const values = Object.entries(drawn).map(([name, value]) => `${name} ${value}`)
+  return `warning: ${given} has variants, and only its first is copied: ${values.join(', ')}. To give the new lesson variants, add \`draw\` to its lesson.md, and write drawn_NAME in place of each value.`
 }
 
 function chooseProgram(paths: readonly string[], origin: string): string {
