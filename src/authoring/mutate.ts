@@ -48,7 +48,7 @@ export interface MutationReport {
   stale: HarmlessMutation[]
 }
 
-/** [G6] Mutation testing: finds wrong solutions that a lesson's checks accept. */
+/** [G6] Mutation testing: generates mutants, and finds those that a lesson's checks accept. */
 export async function testMutations(
   host: LessonHost,
   { lesson, harmless = [] }: Pick<LoadedLesson, 'lesson' | 'harmless'>,

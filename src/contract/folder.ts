@@ -3,7 +3,7 @@ import { PACKAGE_LOCK } from './packages.ts'
 
 /**
  * A folder on the learner's machine, as the page uses it: either one to which the browser was given access, or one
- * served by `faultline open`. Every rejection is an Error with a message for the learner.
+ * served by `faultline open` or `author`. Every rejection is an Error with a message for the learner.
  */
 export interface Folder {
   /** The folder's name without its path. */
@@ -12,6 +12,7 @@ export interface Folder {
    * The same whenever this folder is opened in this browser. Changes that could not be written yet are stored under it.
    */
   id: string
+  isReadOnly?: boolean
   /** Reads the folder's current files. */
   read(): Promise<FolderReading>
   /**
@@ -21,6 +22,12 @@ export interface Folder {
   write(path: string, file: FileContent | null, before: FileContent | null): Promise<boolean>
   /** Calls `changed` when something in the folder may have changed. Returns a function that stops watching. */
   watch(changed: () => void): () => void
+}
+
+/** A folder that a command serves. */
+export interface ServedFolder extends Folder {
+  /** Calls `heard` with each value that the command announces under this name. Returns a function that stops this. */
+  listen(name: string, heard: (value: unknown) => void): () => void
 }
 
 export interface FolderReading {
@@ -75,7 +82,7 @@ export const isFolderPath = (path: string): boolean =>
       .every((part) => part !== '' && part !== '.' && part !== '..' && !/[\\\0:]/.test(part) && !isIgnoredName(part)))
 
 /**
- * The page's requests to a folder that `faultline open` serves. Each carries the token, which no other page
+ * The page's requests to a folder that a command serves. Each carries the token, which no other page
  * of this machine has.
  */
 export const FOLDER_ENDPOINTS = { files: 'folder/files', file: 'folder/file', changes: 'folder/changes' } as const

@@ -69,7 +69,7 @@ export interface GradedLesson extends Pick<LoadedLesson, 'current' | 'earlier'> 
   lesson: Lesson
   seeds: number[]
   world: OutsideWorld | null
-  /** The lesson's wrong solutions. Learners make these mistakes independently, so they are not signs of copying. */
+  /** The lesson's mutants. Learners make these mistakes independently, so they are not signs of copying. */
   mistakes: Files[]
   /** The extra time that a school has given to the sitting that it grades with this. */
   extraMinutes?: number

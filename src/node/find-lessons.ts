@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
 import type { OutsideWorld } from '../contract/outside-world.ts'
+import { isInstalled } from '../course/lesson/built-in.ts'
 import { buildCatalogue, type CataloguePart } from '../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
 import { isFile, isFolder, misplacedLessons } from '../course/lesson/lesson-folders.ts'
@@ -28,6 +29,10 @@ export interface LessonLocation {
   /** For a built-in lesson: the lessons/ of the course that has chosen it. */
   chosenBy?: string
 }
+
+/** A built-in lesson that a course has chosen, or that was installed, is not the user's to change. */
+export const isReadOnlyLesson = ({ folder, chosenBy }: LessonLocation): boolean =>
+  chosenBy !== undefined || isInstalled(folder)
 
 export const prefixProblemPaths = (folder: string, problems: readonly SourceProblem[]): SourceProblem[] =>
   problems.map((problem) => ({ ...problem, file: path.join(folder, problem.file) }))

@@ -38,7 +38,7 @@ async function readProgram(folder: string, prefix = ''): Promise<Record<string, 
   return Object.fromEntries(await Promise.all(names.map(read)))
 }
 
-/** Reads the program that derives wrong solutions from a correct one, as the files of a folder .mutator/. */
+/** Reads the program that derives mutants from a correct one, as the files of a folder .mutator/. */
 export const readMutator = (): Promise<Record<string, string>> => readProgram('authoring', '.mutator/')
 
 /** Reads the program that proposes changes to a learner's code, by the names of its files. */

@@ -32,7 +32,7 @@ const REAL_SITE = specs(
 const NO_SITE = specs(
   ...['school*', 'chosen-site', 'course-site', 'learning-platform', 'static-hosts', 'verifier-page'],
   ...['panel-cost', 'panel-database', 'panel-logs', 'panel-metrics', 'panel-models', 'panel-requests', 'panels-alone'],
-  ...['preview-frame', 'host-docs', 'swarm', 'axe', 'walk-eyes'],
+  ...['preview-frame', 'host-docs', 'author-command', 'swarm', 'axe', 'walk-eyes'],
 )
 
 export type Site = 'real' | 'fixture'

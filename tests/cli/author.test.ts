@@ -1,8 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { CheckMemory } from '../../src/authoring/incremental-checks.ts'
-import type { AuthorState } from '../../src/cli/author/state.ts'
+import { listLearnerFeedback } from '../../src/authoring/learner-feedback.ts'
+import type { LessonResults } from '../../src/authoring/served-lesson.ts'
 import { splitTestFile } from '../../src/authoring/split-test-file.ts'
 import type { RunChecks } from '../../src/authoring/run-checks.ts'
 import type { CheckRequest, CheckResult } from '../../src/contract/grade.ts'
@@ -120,59 +121,94 @@ describe('what a change can affect', () => {
   })
 })
 
-it('[G14] faultline author serves the page and the verdicts, and follows each save', { timeout: 240_000 }, async () => {
-  const one = folder({ ...course(lesson()), 'lessons/course.yaml': 'title: Mine\n' })
-  made.push(one)
-  const dir = 'lessons/01-part/01-hello'
-  running = start(one.dir, 'author', dir, '--no-browser', '--port', '0', '--jobs', '1')
-  await until(running, () => running!.stdout().includes('/author'))
-  const address = /http:\S+\//.exec(running.stdout())![0]
-  expect(await (await fetch(`${address}author`)).text()).toContain('EventSource')
+describe('faultline author', { timeout: 240_000 }, () => {
+  const DIR = 'lessons/01-part/01-hello'
+  const COURSE = 'title: Mine\n'
 
-  const reader = (await fetch(`${address}author/changes`)).body!.pipeThrough(new TextDecoderStream()).getReader()
-  let text = ''
-  /** Returns the next state that has been checked and that `isWanted` accepts. */
-  const next = async (isWanted: (state: AuthorState) => boolean): Promise<AuthorState> => {
-    for (;;) {
-      const end = text.indexOf('\n\n')
-      if (end < 0) {
-        text += (await reader.read()).value!
-        continue
+  async function author(files: Record<string, string>, given = DIR) {
+    const one = folder(files)
+    made.push(one)
+    running = start(one.dir, 'author', given, '--no-browser', '--port', '0', '--jobs', '1')
+    await until(running, () => running!.stdout().includes('#/write/folder'))
+    const address = new URL(/http:\S+/.exec(running.stdout())![0])
+    const token = address.searchParams.get('folder')!
+    const ask = (way: string, init: RequestInit = {}, given = token) =>
+      fetch(new URL(way, address), { ...init, headers: { authorization: `Bearer ${given}` } })
+    const write = (name: string, before: string | null, given?: string) =>
+      ask('folder/file', { method: 'PUT', body: JSON.stringify({ path: name, text: 'mine', before }) }, given)
+    const at = (name: string): string => path.join(one.dir, DIR, name)
+    return { ask, write, at, read: (name: string) => readFileSync(at(name), 'utf8') }
+  }
+
+  /** Returns a function that waits for the next finished results that `isWanted` accepts. */
+  function resultsOf(changes: Response) {
+    const reader = changes.body!.pipeThrough(new TextDecoderStream()).getReader()
+    let text = ''
+    return async (isWanted: (results: LessonResults) => boolean): Promise<LessonResults> => {
+      for (;;) {
+        while (!text.includes('\n\n')) text += (await reader.read()).value!
+        const [, data] = /^event: results\ndata: (.*)/.exec(text) ?? []
+        text = text.slice(text.indexOf('\n\n') + 2)
+        const results = data === undefined ? null : (JSON.parse(data) as LessonResults)
+        if (results && results.status !== 'running' && isWanted(results)) return results
       }
-      const state = JSON.parse(text.slice(6, end)) as AuthorState
-      text = text.slice(end + 2)
-      if (!state.isChecking && isWanted(state)) return state
     }
   }
-  const first = await next(({ variants }) => variants.length === 3)
-  expect(first).toMatchObject({
-    title: 'Hello',
-    broken: [],
-    ran: 12,
-    reads: [{ title: 'It says hello', message: 'the body was {}', hint: 'Say hello to the world.' }],
-  })
-  expect(first.variants.map(({ name, ok }) => [name, ok])).toEqual([
-    ['starter', true],
-    ['solution', true],
-    ['created', true],
-  ])
-  expect(await (await fetch(address)).text()).toContain('<title>Mine</title>')
 
-  const save = (name: string, from: string, to: string): void => {
-    const file = path.join(one.dir, dir, name)
-    writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))
-  }
-  save('lesson.md', 'Say hello.\n', 'Say hello to it.\n')
-  const text2 = await next(({ page }) => page !== first.page)
-  expect(text2.ran).toBe(0)
-  save('checks/test_hello.py', 'Say hello to the world.', 'Greet the world.')
-  expect(await next(({ reads }) => reads[0]?.hint === 'Greet the world.')).toMatchObject({ ran: 6 })
-  save('lesson.md', 'minutes', 'minuts')
-  expect((await next(({ broken }) => broken.length > 0)).broken[0]).toContain(
-    'minuts: `minuts` is not a valid key here',
-  )
-  running.child.kill('SIGINT')
-  expect((await running.ended).code).toBe(0)
+  it('[G14] [AU24] checks the lesson after each save, and writes nothing itself', async () => {
+    const { ask, at, read } = await author({ ...course(lesson()), 'lessons/course.yaml': COURSE })
+    const next = resultsOf(await ask('folder/changes'))
+    const reads = ({ variants: [starter] }: LessonResults) => listLearnerFeedback(starter?.results ?? [])
+    const first = await next(() => true)
+    expect(first).toMatchObject({ problems: [], broken: [], ran: 12, upkeep: {} })
+    expect(reads(first)).toEqual([
+      { title: 'It says hello', message: 'the body was {}', hint: 'Say hello to the world.' },
+    ])
+    expect(first.variants.filter(({ ok }) => ok).map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['starter', 'solution', 'created']),
+    )
+    await until(running!, () => running!.stdout().includes('Everything as expected (12 checks run)'))
+    expect(await (await ask('/')).text()).toContain('<title>Mine</title>')
+
+    const save = (name: string, from: string, to: string): void => writeFileSync(at(name), read(name).replace(from, to))
+    save('lesson.md', 'Say hello.\n', 'Say hello to it.\n')
+    expect(await next(({ site }) => site?.version !== first.site?.version)).toMatchObject({ ran: 0 })
+    save('checks/test_hello.py', 'Say hello to the world.', 'Greet the world.')
+    expect(await next((results) => reads(results)[0]?.hint === 'Greet the world.')).toMatchObject({ ran: 6 })
+
+    const right = read('lesson.md')
+    save('lesson.md', 'points: 3', 'points: 7')
+    expect((await next(({ variants }) => variants.some(({ ok }) => !ok))).upkeep).toEqual({ 'lesson.md': right })
+    expect(read('lesson.md')).toContain('points: 7')
+
+    save('lesson.md', 'minutes', 'minuts')
+    await until(running!, () => running!.stdout().includes('minuts: `minuts` is not a valid key here'))
+    running!.child.kill('SIGINT')
+    expect((await running!.ended).code).toBe(0)
+  })
+
+  it('[AU23] [O5] lets only a page with the token write, and only the lesson’s own files', async () => {
+    const files = course(lesson({ 'editions.jsonl': '', 'faultline.lock': '' }))
+    const { ask, write, at, read } = await author({ ...files, 'lessons/course.yaml': COURSE })
+    symlinkSync('../..', at('course'))
+    symlinkSync('../../course.yaml', at('.notes.md.faultline-tmp'))
+    const served = (await (await ask('folder/files')).json()) as { files: object }
+    expect(Object.keys(served.files).sort()).toEqual(Object.keys(lesson()).sort())
+    expect((await write('notes.md', null, 'guessed')).status).toBe(403)
+    expect((await ask('folder/changes', {}, 'guessed')).status).toBe(403)
+    for (const name of ['../../course.yaml', 'course/course.yaml']) expect((await write(name, COURSE)).status).toBe(409)
+    for (const name of ['editions.jsonl', 'faultline.lock']) expect((await write(name, '')).status).toBe(409)
+    expect(await (await write('notes.md', null)).json()).toEqual({ written: true })
+    expect(['notes.md', '../../course.yaml', 'editions.jsonl'].map(read)).toEqual(['mine', COURSE, ''])
+  })
+
+  it('[AU23] does not write to a built-in lesson that the course has chosen', async () => {
+    const { ask, write } = await author({ 'lessons/course.yaml': 'parts: [faultline/resilience]\n' }, 'timeouts')
+    expect(await (await ask('folder/files')).json()).toMatchObject({ isReadOnly: true })
+    expect(await (await write('lesson.md', 'never its text')).json()).toEqual({
+      error: expect.stringContaining('is read-only'),
+    })
+  })
 })
 
 it('[G14] check shows on request what a learner with the starter reads', { timeout: 120_000 }, async () => {

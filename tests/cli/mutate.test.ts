@@ -11,7 +11,7 @@ const LIMITED = app('', '{"hello": "world"}').replace(
   'async def hello(name: str = ""):\n    if len(name) > 20:\n        return {"hello": "long"}',
 )
 
-it('[G6] lists the wrong solutions that pass, and no others', { timeout: 180_000 }, async () => {
+it('[G6] lists the mutants that pass, and no others', { timeout: 180_000 }, async () => {
   made = folder(course(lesson({ 'solution/greeter/main.py': LIMITED })))
   const { code, stdout } = await faultline(made.dir, 'mutate', 'lessons/01-part/01-hello', '--jobs', '1', '--json')
   const { tried, passed } = JSON.parse(stdout) as { tried: number; passed: { line: number; what: string }[] }

@@ -17,7 +17,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readFolder } from '../../src/node/read-folder.ts'
-import { serveFolder, type ServedFolder } from '../../src/cli/open/served-folder.ts'
+import { serveFolder, type FolderServer } from '../../src/cli/open/served-folder.ts'
 import { hostToken, ensureFolderToken } from '../../src/cli/open/token.ts'
 import { CHOSEN_BY_OPTION, CLUSTER_FILE } from '../../src/contract/cluster-files.ts'
 import type { FileContent } from '../../src/contract/files.ts'
@@ -37,7 +37,7 @@ const FILES = {
 
 let dir = ''
 let remove = (): void => {}
-let served: ServedFolder
+let served: FolderServer
 let server: Server
 let port = 0
 
@@ -109,7 +109,7 @@ describe('a folder over HTTP', () => {
 
   it('[KU11] has the file that --cluster adds, marked as one that is not on disk', async () => {
     served.close()
-    served = serveFolder(dir, () => TOKEN, true)
+    served = serveFolder(dir, () => TOKEN, { cluster: true })
     const choice = async () => (await ask('/folder/files')).json.files[CLUSTER_FILE]
     expect(await choice()).toBe(CHOSEN_BY_OPTION)
     expect(existsSync(path.join(dir, CLUSTER_FILE))).toBe(false)
@@ -124,7 +124,7 @@ describe('a folder over HTTP', () => {
     expect(onDisk('orders/main.py')).toBe('second\n')
     expect((await write('new/deep/file.py', 'x', null)).json).toEqual({ written: true })
     expect((await write('new/deep/file.py', null, 'x')).json).toEqual({ written: true })
-    expect(existsSync(path.join(dir, 'new/deep/file.py'))).toBe(false)
+    expect(existsSync(path.join(dir, 'new'))).toBe(false)
     expect((await write('gone.py', null, null)).json).toEqual({ written: true })
   })
 

@@ -34,7 +34,6 @@ const READ = [
   'lessons',
   'sandbox-templates',
   'src/course/certify',
-  'src/cli/author/view.ts',
   'src/cli/new/files',
   'src/publish/autograder/files',
   'deploy',

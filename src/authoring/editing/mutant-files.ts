@@ -13,7 +13,7 @@ export const MUTANT_YAML = 'mutant.yaml'
 /** [AU6] The first line of a mutant.yaml whose expectations follow the checks' results. */
 const FOLLOWS = '# The editor keeps these up to date. Delete this line to set them yourself.\n'
 
-/** The mutant.yaml of a wrong solution whose results are not known yet. `check`: any check of the lesson. */
+/** The mutant.yaml of a mutant whose results are not known yet. `check`: any check of the lesson. */
 export const pendingMutantYaml = (check: string, hint = TO_FILL_IN): string => FOLLOWS + mutantText([check], hint)
 
 export const followsResults = (draft: Files, name: string): boolean =>
@@ -65,7 +65,7 @@ export function mutantEdits(draft: Files, name: string, solved: Files, wrong: Fi
     else diffs += diff
   }
   if (diffs !== '') next[MUTANT_DIFF] = diffs
-  // Without a mistake it is no wrong solution yet, and must not keep the others from being checked.
+  // Without a mistake it is no mutant yet, and must not keep the others from being checked.
   const isEmpty = Object.keys(next).length === 0 && (own[MUTANT_YAML] === undefined || followsResults(draft, name))
   if (!isEmpty) next[MUTANT_YAML] = own[MUTANT_YAML] ?? pendingMutantYaml(check)
   return Object.fromEntries(

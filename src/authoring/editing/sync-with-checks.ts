@@ -16,7 +16,7 @@ import { listDraftChecks, getFirstCheckName } from './editor-files.ts'
 
 const yamlOf = (name: string): string => `mutants/${name}/${MUTANT_YAML}`
 
-/** A wrong solution that follows the results forgets a check that was renamed or deleted. */
+/** A mutant that follows the results forgets a check that was renamed or deleted. */
 export function withoutRemovedChecks(draft: Files, { mutants }: LoadedLesson): FileEdits {
   const names = listDraftChecks(draft)
   const outdated = mutants.filter(
@@ -25,7 +25,7 @@ export function withoutRemovedChecks(draft: Files, { mutants }: LoadedLesson): F
   return Object.fromEntries(outdated.map(({ name }) => [yamlOf(name), pendingMutantYaml(getFirstCheckName(draft))]))
 }
 
-/** The lesson is worth what its checks are worth, and a wrong solution forgets a hint that is no longer shown. */
+/** The lesson is worth what its checks are worth, and a mutant forgets a hint that is no longer shown. */
 export function editsAfterReport(draft: Files, { lesson, mutants }: LoadedLesson, report: VariantReport): FileEdits {
   const { kind, name, broken, pointsMax, results } = report
   if (broken || lesson.sitting) return {}

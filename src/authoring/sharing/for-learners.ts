@@ -10,7 +10,7 @@ const SOLUTION = /^(drawn\/[^/]+\/)?solution\//
 const GIVEN = /^(lesson\.md$|world\.ts$|start\/|checks\/.*\.py$|drawn\/)/
 
 /**
- * [AU11] Returns what a learner needs of a folder. Wrong solutions, reviews and withheld checks always stay behind, as
+ * [AU11] Returns what a learner needs of a folder. Mutants, reviews and withheld checks always stay behind, as
  * do pictures that the text does not show. So does the solution, unless it is wanted: only its files' names and
  * lengths remain, which say what the learner changes.
  */

@@ -1,22 +1,28 @@
+import { realpathSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
+import { ARCHIVE } from '../../contract/edition.ts'
+import { PACKAGE_LOCK } from '../../contract/packages.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { LESSON_FILE_OF_1_0 } from '../../course/lesson/archive/restore.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
-import { plural } from '../../lib/plural.ts'
-import { serve } from '../../publish/site/serve.ts'
-import { AuthorServer } from '../author/serve.ts'
-import { AuthorSession } from '../author/session.ts'
-import type { AuthorState } from '../author/state.ts'
-import { SandboxPool } from '../../node/sandbox/pool.ts'
+import { CHECK_RESULTS, resultCache, trimCache } from '../../node/authoring/result-cache.ts'
 import { OK } from '../../node/errors.ts'
-import { UsageError } from '../../contract/usage-error.ts'
-import { didYouMean, findLesson } from '../../node/find-lessons.ts'
+import { didYouMean, findLesson, isReadOnlyLesson } from '../../node/find-lessons.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
-import { openInBrowser } from '../open/browser.ts'
-import { dim, mark, printLine, strong } from '../output/print.ts'
-import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
-import { pageForAnyCourse } from '../../publish/site/built-page.ts'
+import { SandboxPool } from '../../node/sandbox/pool.ts'
+import { checkingVersion } from '../../node/versions.ts'
 import { watchFolder } from '../../node/watch.ts'
+import { pageForAnyCourse } from '../../publish/site/built-page.ts'
+import { serve } from '../../publish/site/serve.ts'
+import { printResults } from '../author/print-results.ts'
+import { AuthorSession } from '../author/session.ts'
+import { LiveSite } from '../author/site.ts'
+import { openInBrowser } from '../open/browser.ts'
+import { serveFolder } from '../open/served-folder.ts'
+import { ensureFolderToken } from '../open/token.ts'
+import { dim, printLine, strong } from '../output/print.ts'
 
 export interface AuthorCommand {
   port: number
@@ -29,7 +35,10 @@ const MAX_JOBS = 4
 /** Milliseconds to wait for further changes: editors write in several steps, and an author may save several files. */
 const QUIET = 200
 
-/** `faultline author LESSON`: shows the lesson's page and its verdicts, and updates both after each save. */
+/** Files of a lesson that only commands write. */
+const GENERATED = [ARCHIVE, LESSON_FILE_OF_1_0, PACKAGE_LOCK]
+
+/** [AU23] `faultline author LESSON`: opens the page's editor on the lesson's folder, and checks it after each save. */
 export async function authorCommand(given: string, { port, browser, jobs }: AuthorCommand): Promise<number> {
   const place = findLesson(given)
   if (place === null)
@@ -39,27 +48,46 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
   const dir = place.folder
   const { page, image } = await pageForAnyCourse()
   const pool = new SandboxPool(jobs ?? Math.min(MAX_JOBS, availableParallelism()))
-  const session = new AuthorSession(place, pool, (state) => {
-    server.show(state, session.course)
-    if (!state.isChecking) sayState(state)
+  const isReadOnly = isReadOnlyLesson(place)
+  const site = new LiveSite(page)
+  const cache = resultCache(CHECK_RESULTS, await checkingVersion())
+  const folder = serveFolder(dir, ensureFolderToken, { command: 'author', keptOut: GENERATED, isReadOnly })
+  const session = new AuthorSession(place, {
+    pool,
+    cache,
+    read: async () => (await folder.read()).files,
+    onContext: (context) => folder.announce('context', context),
+    onSite: (course) => site.show(course),
+    onResults(results) {
+      folder.announce('results', results)
+      if (results.status !== 'running') printResults(dir, results)
+    },
   })
-  const server = new AuthorServer(page, session.state)
-  const running = await serve({ root: [page, path.dirname(image)], port, before: server.answer })
-  const address = `${running.url}author`
+  const running = await serve({
+    root: [page, path.dirname(image)],
+    port,
+    before: (request, response) => folder.answer(request, response) || site.answer(request, response),
+  })
+  const address = `${running.url}?folder=${folder.token}#/write/folder`
+  const saving = isReadOnly
+    ? 'This lesson is built in, so it is read-only.'
+    : 'Edits in the page are saved to the folder.'
   printLine(
-    `\n  ${path.basename(path.resolve(dir))} is at ${strong(address)}\n  ${dim('Saving a file reruns the checks that it may affect. Press Ctrl-C to stop.')}\n`,
+    `\n  ${path.basename(path.resolve(dir))} is at ${strong(address)}\n  ${dim(`${saving} Each save reruns the checks that it may affect. Press Ctrl-C to stop.`)}\n`,
   )
   if (browser) openInBrowser(address)
   const change = (): void => void session.change()
-  const stop = watchFolder(place.chosenBy ?? watched(dir), QUIET, change, (error) =>
+  const stop = watchFolder(place.chosenBy ?? watched(realpathSync(dir)), QUIET, change, (error) =>
     process.stderr.write(`The folder cannot be watched: ${getErrorMessage(error)}\n`),
   )
   change()
   await untilInterrupted()
   stop()
+  session.stop()
   pool.dispose()
-  server.close()
+  folder.close()
   await running.close()
+  trimCache(CHECK_RESULTS)
   return OK
 }
 
@@ -71,14 +99,3 @@ const watched = (dir: string): string =>
   ['module.yaml', '../course.yaml'].some((name) => isFile(path.join(dir, '..', name)))
     ? path.resolve(dir, '..', '..')
     : path.resolve(dir)
-
-function sayState({ broken, variants, ran }: AuthorState): void {
-  const wrong = variants.filter(({ ok }) => !ok)
-  for (const text of broken) printLine(`${mark(false)} ${indent(escapeControlChars(text), '  ').trimStart()}`)
-  for (const { kind, name, problems } of wrong)
-    printLine(`${mark(false)} ${kind === 'mutant' ? `mutant ${name}` : kind}: ${escapeControlChars(problems[0] ?? '')}`)
-  if (broken.length + wrong.length === 0)
-    printLine(
-      `${mark(true)} ${plural(variants.length, 'variant')}: everything as expected ${dim(`(${plural(ran, 'check')} run)`)}`,
-    )
-}

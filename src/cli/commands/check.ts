@@ -1,6 +1,5 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import { isInstalled } from '../../course/lesson/built-in.ts'
 import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
 import { BUILT_IN_PREFIX } from '../../course/lesson/lesson-names.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
@@ -12,14 +11,13 @@ import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { resolveLessons } from '../../node/resolve-lessons.ts'
 import { printStarterFeedback, variantReporter } from '../output/variant-report.ts'
-import { resultCache, trimCache } from '../../node/authoring/result-cache.ts'
+import { CHECK_RESULTS, resultCache, trimCache } from '../../node/authoring/result-cache.ts'
 import { SandboxPool } from '../../node/sandbox/pool.ts'
 import { BROKEN, FAILED, OK, formatFolderProblem } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { LessonLocation } from '../../node/find-lessons.ts'
+import { isReadOnlyLesson, type LessonLocation } from '../../node/find-lessons.ts'
 import { dim, mark, printLine, printJson, seconds, strong } from '../output/print.ts'
 import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
-import { userCache } from '../../course/lesson/user-cache.ts'
 import { checkingVersion } from '../../node/versions.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
@@ -53,7 +51,6 @@ type Checking = Omit<CheckCommand, 'withheld'> & { results: Cache; withheld: Wit
 
 /** The maximum number of interpreters. More would gain nothing, and each takes a few hundred megabytes. */
 const MAX_JOBS = 4
-const RESULTS = path.join(userCache(), 'checks')
 
 /** `faultline check`: checks whether lessons may land. */
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
@@ -67,11 +64,11 @@ export async function checkCommand(paths: string[], options: CheckCommand): Prom
   )
   const release = onInterrupt(() => pool.dispose())
   const started = performance.now()
-  const results = resultCache(RESULTS, await checkingVersion(), { reuse: options.cache !== false })
+  const results = resultCache(CHECK_RESULTS, await checkingVersion(), { reuse: options.cache !== false })
   const reports = await checkAll(places, { ...options, results, withheld }, pool).finally(() => {
     release()
     pool.dispose()
-    trimCache(RESULTS)
+    trimCache(CHECK_RESULTS)
   })
   const ok = reports.every((report) => report.ok)
   if (options.json) printJson({ ok, lessons: reports.map(jsonOf) })
@@ -117,7 +114,7 @@ async function checkOne(
 ): Promise<LessonReport> {
   const { folder: dir, chosenBy } = place
   const loaded = await loadLesson(dir, chosenBy)
-  const isReadOnly = chosenBy !== undefined || isInstalled(dir)
+  const isReadOnly = isReadOnlyLesson(place)
   const options = isReadOnly ? { ...asked, fix: false } : asked
   const { id, title } = loaded.lesson
   const line = (text: string): void => inTurn(() => printLine(text))

@@ -31,7 +31,7 @@ const DEFAULT_LIMIT = 100
 const SANDBOX_MEGABYTES = 2000
 
 /**
- * `faultline mutate LESSON`: finds wrong solutions that the lesson's checks accept. Some of them may be correct after
+ * `faultline mutate LESSON`: finds mutants that the lesson's checks accept. Some of them may be correct after
  * all, so the author decides.
  */
 export async function mutateCommand(

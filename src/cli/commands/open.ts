@@ -29,7 +29,7 @@ export async function openCommand(dir: string, options: OpenCommand): Promise<nu
   await check(dir, options.cluster)
   const finding = options.finding === undefined ? '' : `&finding=${await linkTo(options.finding)}`
   const [root, index] = await Promise.all([pageFolders(), localIndexSetting()])
-  const folder = serveFolder(dir, ensureFolderToken, options.cluster)
+  const folder = serveFolder(dir, ensureFolderToken, { cluster: options.cluster })
   const server = await serve({
     root,
     port: options.port,
@@ -71,9 +71,7 @@ async function linkTo(file: string): Promise<string> {
 /** Reports what cannot be opened before the page is built. A folder without a lab is allowed. */
 async function check(dir: string, cluster?: boolean): Promise<void> {
   if ((await stat(path.join(dir, 'lesson.md')).catch(() => null)) !== null) {
-    throw new UsageError(
-      `${dir} is a lesson, not a project. To edit it with a live preview, use: npx faultline author ${dir}`,
-    )
+    throw new UsageError(`${dir} is a lesson, not a project. To edit it, use: npx faultline author ${dir}`)
   }
   withCluster(dir, (await readFolder(dir)).files, cluster)
 }

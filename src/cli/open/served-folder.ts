@@ -9,7 +9,7 @@ import { LIMITS } from '../../contract/limits.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { isCluster } from '../../lab/read-lab.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
-import { FOLDER_ENDPOINTS } from '../../contract/folder.ts'
+import { FOLDER_ENDPOINTS, type FolderReading } from '../../contract/folder.ts'
 import { isOwnHostName, isSameToken } from '../../runtime/host/access-control.ts'
 import { readFolder } from '../../node/read-folder.ts'
 import { watchFolder } from '../../node/watch.ts'
@@ -22,39 +22,67 @@ const MAX_BODY_BYTES = 3 * LIMITS.folderBytes
 /** Milliseconds to wait for further changes before pages are notified. */
 const QUIET = 60
 
-export interface ServedFolder {
+export interface FolderServer {
   token: string
   /** Handles a request for the folder. Returns false for any other request. */
   answer(request: IncomingMessage, response: ServerResponse): boolean
+  /** Reads the folder as pages get it. */
+  read(): Promise<FolderReading>
+  /** Sends a value to every page that listens, now or later, unless it is the last one of this name. */
+  announce(name: string, value: unknown): void
   close(): void
+}
+
+interface FolderOptions {
+  /** The command that serves the folder, for messages. */
+  command?: 'open' | 'author'
+  cluster?: boolean | undefined
+  /** Files that pages neither get nor write. */
+  keptOut?: readonly string[]
+  isReadOnly?: boolean
 }
 
 /**
  * Serves a folder over HTTP to the page that lies beside it (its client is src/page/playground/folder/adapters/browser/served.ts). Every request
  * needs the token.
  */
-export function serveFolder(dir: string, tokenFor: (id: string) => string, cluster = false): ServedFolder {
+export function serveFolder(
+  dir: string,
+  tokenFor: (id: string) => string,
+  { command = 'open', cluster = false, keptOut = [], isReadOnly = false }: FolderOptions = {},
+): FolderServer {
   const root = realpathSync(dir)
-  const identity = { name: path.basename(root), id: folderId(root) }
+  const identity = { name: path.basename(root), id: folderId(root), command, isReadOnly }
   const token = tokenFor(identity.id)
   const listening = new Set<ServerResponse>()
-  /** Notifies every listening page. It then requests the folder, and so learns if the folder has disappeared. */
-  const tell = (): void => {
-    for (const response of listening) response.write('event: change\ndata: \n\n')
+  const announced = new Map<string, string>()
+  const send = (message: string): void => {
+    for (const response of listening) response.write(message)
   }
+  /** Notifies every listening page. It then requests the folder, and so learns if the folder has disappeared. */
+  const tell = (): void => send('event: change\ndata: \n\n')
   const stop = watchFolder(root, QUIET, tell, tell)
 
+  async function read(): Promise<FolderReading> {
+    if (!existsSync(root)) throw new Error(`The folder ${root} no longer exists: it was moved, renamed or deleted.`)
+    const { files: found, left } = await readFolder(
+      root,
+      keptOut.map((name) => path.join(root, name)),
+    )
+    const files = cluster && !isCluster(found) ? { ...found, [CLUSTER_FILE]: CHOSEN_BY_OPTION } : found
+    const lock = keptOut.includes(PACKAGE_LOCK) ? null : await lockIn(root)
+    return { files: lock === null ? files : { ...files, [PACKAGE_LOCK]: lock }, left }
+  }
+
   const ways: Record<string, (request: IncomingMessage, response: ServerResponse) => Promise<void>> = {
-    [`GET ${FOLDER_ENDPOINTS.files}`]: async (_request, response) => {
-      if (!existsSync(root)) throw new Error(`The folder ${root} no longer exists: it was moved, renamed or deleted.`)
-      const { files: found, left } = await readFolder(root)
-      const files = cluster && !isCluster(found) ? { ...found, [CLUSTER_FILE]: CHOSEN_BY_OPTION } : found
-      const lock = await lockIn(root)
-      sendJson(response, 200, { ...identity, files: lock === null ? files : { ...files, [PACKAGE_LOCK]: lock }, left })
-    },
+    [`GET ${FOLDER_ENDPOINTS.files}`]: async (_request, response) =>
+      sendJson(response, 200, { ...identity, ...(await read()) }),
     [`PUT ${FOLDER_ENDPOINTS.file}`]: async (request, response) => {
       const asked = writeSchema.safeParse(JSON.parse(await bodyOf(request)))
       if (!asked.success) return sendJson(response, 400, { error: 'A write is {"path", "text", "before"}.' })
+      if (isReadOnly) throw new Error(`${identity.name} is read-only.`)
+      if (keptOut.includes(asked.data.path))
+        throw new Error(`${asked.data.path} is written by Faultline’s commands. Give your file another name.`)
       sendJson(response, 200, {
         written: await writeInFolder(root, asked.data.path, asked.data.text, asked.data.before),
       })
@@ -62,7 +90,7 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string, clust
     [`GET ${FOLDER_ENDPOINTS.changes}`]: async (_request, response) => {
       response
         .writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' })
-        .write(': watching\n\n')
+        .write([': watching\n\n', ...announced.values()].join(''))
       listening.add(response)
       response.on('close', () => listening.delete(response))
     },
@@ -70,10 +98,16 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string, clust
 
   return {
     token,
+    read,
+    announce(name, value) {
+      const message = `event: ${name}\ndata: ${JSON.stringify(value)}\n\n`
+      if (announced.get(name) !== message) send(message)
+      announced.set(name, message)
+    },
     answer(request, response) {
       const name = (request.url ?? '').split('?')[0]!.slice(1)
       if (!Object.values<string>(FOLDER_ENDPOINTS).includes(name)) return false
-      const refusal = refusalOf(request, token)
+      const refusal = refusalOf(request, token, command)
       const way = ways[`${request.method} ${name}`]
       if (refusal !== null) sendJson(response, 403, { error: refusal })
       else if (way === undefined) sendJson(response, 405, { error: `${request.method} is not supported here.` })
@@ -93,7 +127,7 @@ async function lockIn(root: string): Promise<FileContent | null> {
   return (await lstat(file).catch(() => null))?.isFile() ? toFileContent(await readFile(file)) : null
 }
 
-function refusalOf(request: IncomingMessage, token: string): string | null {
+function refusalOf(request: IncomingMessage, token: string, command: string): string | null {
   const { host, origin, authorization } = request.headers
   if (!isOwnHostName(request)) return 'This server only accepts requests to localhost.'
   if (origin !== undefined && origin.replace(/^https?:\/\//, '') !== host)
@@ -104,7 +138,7 @@ function refusalOf(request: IncomingMessage, token: string): string | null {
     ''
   return isSameToken(given, token)
     ? null
-    : 'The access token is missing or wrong. Use the address that `faultline open` printed.'
+    : `The access token is missing or wrong. Use the address that \`faultline ${command}\` printed.`
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {

@@ -1,4 +1,4 @@
-import { chmod, lstat, mkdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises'
+import { chmod, lstat, mkdir, readFile, realpath, rename, rm, rmdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { toFileBytes, toFileContent, isSameContent, type FileContent } from '../../contract/files.ts'
 import { isFolderPath, toTemporaryName } from '../../contract/folder.ts'
@@ -22,7 +22,7 @@ export async function writeInFolder(
     throw new Error(`${name} already exists and is not a text file, so it was not changed. Choose another name.`)
   if (!isSameContent(now, before)) return false
   try {
-    if (content === null) await rm(path.join(dir, name), { force: true })
+    if (content === null) await remove(dir, name)
     else await replace(file, toFileBytes(content))
   } catch (error) {
     throw new Error(refusal(name, error), { cause: error })
@@ -67,11 +67,24 @@ async function contentThere(file: string, name: string): Promise<FileContent | n
   return toFileContent(await readFile(file))
 }
 
+/** Also removes the folders that this leaves empty, since the page knows only files. */
+async function remove(dir: string, name: string): Promise<void> {
+  await rm(path.join(dir, name), { force: true })
+  try {
+    for (let parent = path.dirname(name); parent !== '.'; parent = path.dirname(parent))
+      await rmdir(path.join(dir, parent))
+  } catch {
+    /* This folder has other files. */
+  }
+}
+
 async function replace(file: string, bytes: Uint8Array): Promise<void> {
   await mkdir(path.dirname(file), { recursive: true })
   const next = path.join(path.dirname(file), toTemporaryName(path.basename(file)))
   try {
-    await writeFile(next, bytes)
+    // A link of this name would be followed.
+    await rm(next, { force: true })
+    await writeFile(next, bytes, { flag: 'wx' })
     const mode = (await lstat(file).catch(() => null))?.mode
     if (mode !== undefined) await chmod(next, mode & 0o777)
     await rename(next, file)

@@ -167,9 +167,9 @@ export function addAuthoringCommands(program: Command, done: Done): void {
 
   program
     .command('author')
-    .summary('write a lesson with a live preview and check results')
+    .summary('edit a lesson in the browser, and check it after each save')
     .description(
-      'Previews a lesson in the browser, with the check results for the starter, the solution and each mutant.\nSaving a file updates the preview and reruns only the checks that it may affect.',
+      'Opens the editor for lessons on the folder of a lesson, with a preview and the results of its checks.\nEdits in the page are saved to the folder, and changes on disk appear in the page.\nEach save reruns only the checks that it may affect.',
     )
     .argument('<lesson>', 'the folder or the name of the lesson')
     .addOption(

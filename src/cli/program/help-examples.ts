@@ -73,8 +73,8 @@ export function buildHelpExamples(dir: string) {
       `npx faultline new mutant ${lesson} "newest first" # copy a lesson's solution, so that you can add the mistake "newest first"`,
     ],
     author: [
-      `npx faultline author ${lesson} # preview a lesson in the browser, and check it whenever you save`,
-      `npx faultline author ${lesson} --no-browser --port 8080 # serve the preview on port 8080, and only print its address`,
+      `npx faultline author ${lesson} # edit a lesson in the browser, and check it whenever you save`,
+      `npx faultline author ${lesson} --no-browser --port 8080 # serve the editor on port 8080, and only print its address`,
     ],
     import: [
       'npx faultline import tutorialkit DIR --out my-course # convert the TutorialKit course in DIR to lessons in my-course',

@@ -72,7 +72,7 @@ export async function loadBareLessons(course: Course, places: readonly CourseLes
 }
 
 /** A course's template must not change a built-in lesson that uses one of the same name. */
-const findTemplateRoot = ({ folder, isBuiltIn }: CourseLesson, course: Course): string =>
+export const findTemplateRoot = ({ folder, isBuiltIn }: CourseLesson, course: Course): string =>
   isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')
 
 async function readBareFiles(folder: string, problems: SourceProblem[]): Promise<Files> {

@@ -7,6 +7,10 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import { warnOnce } from '../warnings.ts'
 import { sha256, writeAtomic } from '../system/files.ts'
 import type { Cache } from '../../authoring/cache-port.ts'
+import { userCache } from '../../course/lesson/user-cache.ts'
+
+/** Where the commands that check lessons keep their results. */
+export const CHECK_RESULTS = path.join(userCache(), 'checks')
 
 /** When the cache is larger than this many bytes, the entries that were used least recently are deleted. */
 const MAX_BYTES = 100e6

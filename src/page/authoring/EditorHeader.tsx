@@ -9,6 +9,7 @@ import { LayoutSwitch } from '../workbench/LayoutSwitch.tsx'
 import { RunControls } from '../workbench/RunControls.tsx'
 import { useDraft, useDraftState } from './context.ts'
 import { HistoryDialog } from './HistoryDialog.tsx'
+import { LearnerTab } from './LearnerTab.tsx'
 import { lazyDialog } from '../design/lazy.tsx'
 import actions from '../playground/ProjectHeader.module.css'
 import header from '../workbench/Header.module.css'
@@ -16,7 +17,7 @@ import header from '../workbench/Header.module.css'
 const PublishDialog = lazyDialog(() => import('./PublishDialog.tsx'))
 
 export function EditorHeader() {
-  const { id } = useDraft()
+  const { id, folder, site } = useDraft()
   const title = useDraftState(({ reading }) => reading.settled.title)
   const isSitting = useDraftState(({ reading }) => reading.loaded.lesson.sitting !== undefined)
   const [dialog, setDialog] = useState<'history' | 'publish' | null>(null)
@@ -28,9 +29,13 @@ export function EditorHeader() {
     <header className={header.header}>
       <Brand compact={isPhone} />
       <div className={header.crumbs}>
-        <Link href="/write" className={header.part}>
-          Drafts
-        </Link>
+        {folder ? (
+          <span className={header.part}>{folder.name}</span>
+        ) : (
+          <Link href="/write" className={header.part}>
+            Drafts
+          </Link>
+        )}
         <span className={header.slash} aria-hidden="true">
           /
         </span>
@@ -47,14 +52,17 @@ export function EditorHeader() {
         </>
       )}
       <div className={actions.actions}>
-        {!isSitting && (
+        {site && <LearnerTab site={site} />}
+        {!site && !isSitting && (
           <Button size="sm" variant="quiet" icon={<GraduationCap />} onPress={() => navigate(`/write/${id}/try`)}>
             <span className={actions.word}>Try it as a learner</span>
           </Button>
         )}
-        <Button size="sm" icon={<Send />} onPress={() => setDialog('publish')}>
-          <span className={actions.word}>Publish</span>
-        </Button>
+        {!folder && (
+          <Button size="sm" icon={<Send />} onPress={() => setDialog('publish')}>
+            <span className={actions.word}>Publish</span>
+          </Button>
+        )}
       </div>
       <div className={header.tools}>
         <IconButton label="History of this draft" onPress={() => setDialog('history')}>

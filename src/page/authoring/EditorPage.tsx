@@ -5,6 +5,7 @@ import { useAuthoring, useDraft, useDraftState } from './context.ts'
 import { DraftPane } from './DraftPane.tsx'
 import { EditorHeader } from './EditorHeader.tsx'
 import { FocusBar } from './FocusBar.tsx'
+import { FolderNotices } from './FolderNotices.tsx'
 import type { LabPage } from '../workbench/Opened.tsx'
 
 const changeParts = (usual: WorkbenchParts): WorkbenchParts => ({
@@ -13,6 +14,7 @@ const changeParts = (usual: WorkbenchParts): WorkbenchParts => ({
   Notices: () => (
     <>
       <FocusBar />
+      <FolderNotices />
       <usual.Notices />
     </>
   ),

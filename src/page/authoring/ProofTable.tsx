@@ -14,6 +14,7 @@ import { followResults } from './stores/mutants.ts'
 import { focusOn, reveal } from './stores/navigate.ts'
 import { isSameRow, type ProofState, type Row } from './stores/proof.ts'
 import { useDraft, useDraftState } from './context.ts'
+import { StarterFeedback } from './StarterFeedback.tsx'
 import styles from './ProofTable.module.css'
 
 type Line = Pick<Row, 'kind' | 'name'>
@@ -28,6 +29,7 @@ const TITLES: Record<Row['kind'], (name: string) => string> = {
   withheld: () => 'Withheld checks',
 }
 const ORDER = Object.keys(TITLES)
+const PLANNED: readonly Row['kind'][] = ['starter', 'solution', 'mutant', 'withheld']
 
 /** The lines that the draft's files call for, and any others that have a result. */
 function linesOf(files: Files, isSitting: boolean, results: readonly Row[]): Line[] {
@@ -39,10 +41,7 @@ function linesOf(files: Files, isSitting: boolean, results: readonly Row[]): Lin
       ? [{ kind: 'withheld', name: '' } as const]
       : []),
   ]
-  return [
-    ...(isSitting ? [] : planned),
-    ...results.filter(({ kind }) => isSitting || kind === 'step' || kind === 'text' || kind === 'review'),
-  ]
+  return [...(isSitting ? [] : planned), ...results.filter(({ kind }) => isSitting || !PLANNED.includes(kind))]
     .filter((line, i, all) => all.findIndex((other) => isSameRow(line, other)) === i)
     .sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))
 }
@@ -53,6 +52,7 @@ function verdictOf(
 ): { text: string; meaning?: 'healthy' | 'failed' } {
   const wrong = problems + broken.length + rows.filter(({ ok }) => !ok).length
   if (status === 'running') return { text: 'Checking the lesson…' }
+  if (status === 'unsaved') return { text: 'Not checked until your edits are saved' }
   if (wrong > 0) return { text: `${plural(wrong, 'problem')} to fix`, meaning: 'failed' }
   return status === 'paused' ? { text: 'Checking is paused' } : { text: 'The lesson works', meaning: 'healthy' }
 }
@@ -63,7 +63,7 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
   const proof = useStore(draft.proof)
   const { reading } = useDraftState((state) => state)
   const { problems, lesson } = reading.loaded
-  const { status, rows, earlier, broken, setPaused } = proof
+  const { status, rows, earlier, broken, advice, setPaused } = proof
   const { text, meaning } = verdictOf(proof, problems.length)
   const hasChecks = listDraftChecks(reading.draft).length > 0 || lesson.sitting !== undefined
   const mutate = () => {
@@ -79,13 +79,15 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
           status === 'running' && <LoaderCircle className={styles.busy} aria-hidden />
         )}
         <p role="status">{text}</p>
-        <IconButton
-          size="sm"
-          label={status === 'paused' ? 'Check after each edit' : 'Pause checking'}
-          onPress={() => setPaused(status !== 'paused')}
-        >
-          {status === 'paused' ? <Play /> : <Pause />}
-        </IconButton>
+        {setPaused && (
+          <IconButton
+            size="sm"
+            label={status === 'paused' ? 'Check after each edit' : 'Pause checking'}
+            onPress={() => setPaused(status !== 'paused')}
+          >
+            {status === 'paused' ? <Play /> : <Pause />}
+          </IconButton>
+        )}
       </header>
       <div className={styles.lines} tabIndex={0} role="group" aria-label="Results">
         {!hasChecks && (
@@ -114,7 +116,9 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
           {broken.map((reason) => (
             <li key={reason} className={styles.problem}>
               <Mark meaning="failed" />
-              <div>{reason}</div>
+              <div>
+                <InlineCode text={reason} />
+              </div>
             </li>
           ))}
           {status !== 'blocked' &&
@@ -127,7 +131,13 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
               )
             })}
         </ul>
-        {status === 'done' && !lesson.sitting && <Untried loaded={reading.loaded} />}
+        {status === 'done' && !lesson.sitting && !advice && <Untried loaded={reading.loaded} />}
+        {status === 'done' &&
+          advice?.map((line) => (
+            <p key={line} className={styles.advice}>
+              <InlineCode text={line} />
+            </p>
+          ))}
         {status === 'done' && !lesson.sitting && rows.some(({ kind, ok }) => kind === 'solution' && ok) && (
           <Button size="sm" onPress={mutate}>
             Find mutants that pass
@@ -151,6 +161,7 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
   const draft = useDraft()
   const command = useCommand()
   const { kind, name } = line
+  const { setPaused } = draft.proof.getState()
   const { lesson } = draft.state.getState().reading.loaded
   const isShowable = (kind === 'starter' || kind === 'solution' || kind === 'mutant') && !lesson.sitting
   const show = () => focusOn(draft, kind === 'mutant' ? { kind, name } : { kind: kind as 'starter' })
@@ -177,6 +188,7 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
               : (result?.summary ?? 'not checked yet')}
           </span>
         </p>
+        {kind === 'starter' && result && <StarterFeedback results={result.results} />}
         {result?.ok === false && !isEarlier && (
           <>
             {problemsOf(result, lesson).map((problem) => (
@@ -190,8 +202,8 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
                   Open the failures
                 </Button>
               )}
-              {result.broken && (
-                <Button size="sm" onPress={() => draft.proof.getState().setPaused(false)}>
+              {result.broken && setPaused && (
+                <Button size="sm" onPress={() => setPaused(false)}>
                   Check again
                 </Button>
               )}

@@ -146,10 +146,12 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
                 Fail if slow requests take much longer than in this run. State the limit in the lesson.
               </label>
             )}
-            <label className={styles.option}>
-              <input type="checkbox" checked={isWithheld} onChange={() => setWithheld(!isWithheld)} />
-              Withhold this check: it runs only in grading, and learners never see it
-            </label>
+            {!draft.folder && (
+              <label className={styles.option}>
+                <input type="checkbox" checked={isWithheld} onChange={() => setWithheld(!isWithheld)} />
+                Withhold this check: it runs only in grading, and learners never see it
+              </label>
+            )}
           </>
         )}
         <div className={styles.actions}>

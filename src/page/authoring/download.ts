@@ -11,7 +11,7 @@ export const saveZip = (name: string, files: Files, folder = name): void =>
   saveAs(`${name}.zip`, createProjectZip(files, folder), 'application/zip')
 
 /** [AU10] Saves the lesson's folder, in a course of its own. */
-export function downloadDraft({ files }: OpenDraft): void {
-  const folder = draftToFolder(files.getState().files)
+export function downloadDraft({ files, site }: OpenDraft): void {
+  const folder = { ...draftToFolder(files.getState().files), ...(site && { id: site.getState().lessonId }) }
   saveZip(shortName(folder.id), wrapInCourse(folder))
 }

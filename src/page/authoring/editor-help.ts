@@ -65,11 +65,12 @@ export function attachEditorHelp(
   }
 }
 
-function namesOf({ state, files, library }: OpenDraft, lessons: readonly LessonCard[]): LinkableNames {
+function namesOf({ state, files, library }: OpenDraft, cards: readonly LessonCard[]): LinkableNames {
+  const { lessons = [] } = library.around('')
   const { loaded, settled, ground } = state.getState().reading
   return {
     ...settled,
-    lessons,
+    lessons: lessons.map((id) => cards.find((card) => card.id === id) ?? { id, title: '' }),
     checks: loaded.lesson.checks,
     files: Object.keys({ ...ground.start, ...loaded.lesson.start }),
     services: loaded.lab?.services.map(({ name }) => name) ?? [],

@@ -55,7 +55,10 @@ const LIBRARY_FILE = 'This file belongs to a library. Choose “Back” above to
 const HOSTED_FILES =
   'These files are in the host’s folder. Edit them there: the host restarts their service and updates them here.'
 
+const BUILT_IN = 'This lesson is built in. To change it, make a copy with `faultline new lesson --from`.'
+
 function whyOnlyViewed(lessonId: string): string {
+  if (lessonId.startsWith(`${FOLDER_LINK_ID}/`)) return BUILT_IN
   if (lessonId === HOSTED_LESSON_ID) return HOSTED_FILES
   return lessonId === FOLDER_LINK_ID ? SHARED_PROJECT : VIEWING
 }

@@ -108,7 +108,7 @@ export async function siteCourse(
     lessonsWithPackages: packages.lessons,
   }
   const versions = await siteVersions(root)
-  // An author's preview is reloaded when this changes, which an edit of a mutant must not cause.
+  // An author's view as a learner is reloaded when this changes, which an edit of a mutant must not cause.
   const version = sha256(JSON.stringify([inPage, course, some ? null : versions])).slice(0, 12)
   return {
     id: course.id,

@@ -3,10 +3,12 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { commitPackage } from '../../../tools/package/branch.ts'
 import { makePackage } from '../../../tools/package/make.ts'
+import { course, lesson } from '../course.ts'
+import { folder as temporaryFolder } from '../faultline.ts'
 import { wheel } from '../wheels.ts'
 import { bareMachine, packageFile } from './package-file.ts'
 import { followReadme, installAsInReadme } from './readme.ts'
@@ -77,29 +79,50 @@ describe('the package file', () => {
     expect(stderr + stdout).toMatch(/orders\s+hello/)
   })
 
-  it('[G11] has the page with its sandbox', { timeout: 60_000 }, async () => {
-    mkdirSync(path.join(folder, 'opened'))
-    const opened = spawn('npx', ['faultline', 'open', 'opened', '--no-browser', '--port', '0'], {
+  /** Runs a command that serves the page, until it has printed `last`, and then `use` has ended. */
+  async function serving(args: string[], last: string, use: (address: string) => Promise<void>): Promise<void> {
+    const server = spawn('npx', ['faultline', ...args, '--no-browser', '--port', '0'], {
       cwd: folder,
       env,
       stdio: ['ignore', 'pipe', 'inherit'],
       detached: true,
     })
     try {
-      const address = await new Promise<string>((resolve) => {
+      const address = await new Promise<string>((resolve, reject) => {
         let said = ''
-        opened.stdout.on('data', (chunk: Buffer) => {
+        server.stdout.on('data', (chunk: Buffer) => {
           said += chunk.toString()
-          const [found] = /http:\/\/\S+/.exec(said) ?? []
-          if (found) resolve(found)
+          if (said.includes('✗')) reject(new Error(said))
+          if (said.includes(last)) resolve(/http:\/\/\S+/.exec(said)![0])
         })
       })
+      await use(address)
+    } finally {
+      process.kill(-server.pid!, 'SIGTERM')
+    }
+  }
+
+  it('[G11] has the page with its sandbox', { timeout: 60_000 }, async () => {
+    mkdirSync(path.join(folder, 'opened'))
+    await serving(['open', 'opened'], 'Ctrl-C', async (address) => {
       expect(await (await fetch(address)).text()).toContain('<div id="root">')
       for (const file of ['sandbox/manifest.json', 'sandbox/worker.js', 'sandbox/site.zip'])
         expect((await fetch(new URL(file, address))).status, file).toBe(200)
-    } finally {
-      process.kill(-opened.pid!, 'SIGTERM')
-    }
+    })
+  })
+
+  it('[AU23] serves a lesson to the editor, and checks it', { timeout: 240_000 }, async () => {
+    const made = temporaryFolder({ ...course(lesson()), 'lessons/course.yaml': 'title: Authored\n' })
+    onTestFinished(made.remove)
+    await serving(
+      ['author', path.join(made.dir, 'lessons/01-part/01-hello')],
+      'Everything as expected',
+      async (address) => {
+        expect(await (await fetch(address)).text()).toContain('<title>Authored</title>')
+        const files = await fetch(new URL(`folder/files?token=${new URL(address).searchParams.get('folder')}`, address))
+        expect(await files.json()).toMatchObject({ isReadOnly: false, files: { 'lesson.md': expect.any(String) } })
+      },
+    )
   })
 })
 

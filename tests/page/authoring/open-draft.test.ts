@@ -33,7 +33,7 @@ async function open() {
   const app = createStores({ cards: [], loadLesson: async () => lesson }, ports)
   const authoring = { ...createAuthoring(app, ports, () => expect.unreachable()), library: async () => library }
   const draft = await openDraft(await authoring.create(EXAMPLE), authoring, expect.unreachable)
-  draft.proof.getState().setPaused(true)
+  draft.proof.getState().setPaused!(true)
   onTestFinished(() => draft.dispose())
   return { draft, runtime, stored: (await ports.projects()).drafts }
 }

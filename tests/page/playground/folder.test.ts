@@ -281,7 +281,7 @@ describe('a folder of one’s own', () => {
     const folder = fakeFolder({ 'notes.md': 'mine' })
     const { folder: opened, state, pass } = await open(folder)
     expect(state().active).toBe('notes.md')
-    await opened!.addFirstFiles()
+    await opened!.addFirstFiles!()
     await pass()
     expect(folder.files).toEqual({ 'notes.md': 'mine', 'compose.yaml': 'services: {}' })
   })

@@ -30,7 +30,7 @@ export interface UntrustedLessonContext extends LessonTargets {
 }
 
 export interface UntrustedLesson extends LoadedLesson {
-  /** The lesson of the course that has the same world.ts, and whose handlers therefore serve this one. */
+  /** What `loadWorld` takes: the lesson of the course that has the same world.ts, whose handlers serve this one. */
   worldOf?: string
 }
 

@@ -15,6 +15,9 @@ async function listUpload(picked: readonly File[]): Promise<Upload> {
 
 /** Returns the pages that write lessons and open other people's. */
 export function authoringPages(app: PlaygroundApp, ports: PlaygroundPorts): { default: ComponentType } {
+  const { served } = ports.folders
   const authoring = createAuthoring(app, ports, listUpload)
+  if (served)
+    authoring.connect = async () => (await import('./served-lesson.ts')).connectToLesson(await served(), ports)
   return { default: () => <Pages authoring={authoring} /> }
 }

@@ -11,6 +11,7 @@ import type { LeftOut } from '../../../contract/folder.ts'
 import type { LessonFolder, PublishedEdition } from '../../../contract/lesson-folder.ts'
 import { toDraftId } from '../../playground/stores/ids.ts'
 import { editionToCorrect } from '../../school/stores/lesson-editions.ts'
+import type { ServedLesson } from './served-lesson.ts'
 import { loadLibrary, memoizeFolderFetch, type Library } from './library.ts'
 import type { PlaygroundPorts, PlaygroundApp } from '../../playground/stores/ports.ts'
 
@@ -37,6 +38,8 @@ export interface Authoring {
   read(id: string): Promise<Files>
   /** Resolves to the draft that began as this edition or became it, or else to a new one. */
   draftOfEdition(folder: LessonFolder, published: PublishedEdition): Promise<string>
+  /** Connects to `faultline author`, if that serves the page. */
+  connect?(): Promise<ServedLesson>
   /** Removes the histories of deleted drafts. */
   tidy(): Promise<void>
 }

@@ -23,7 +23,7 @@ import { createMutations } from './mutations.ts'
 import { createProof, type Proof } from './proof.ts'
 import { Prover } from './prover.ts'
 import { listPublished } from './published.ts'
-import { readDraft, type ParsedDraft } from './read-draft.ts'
+import { readDraft, readerOfLibrary, type DraftReader, type ParsedDraft } from './read-draft.ts'
 import { showFiles } from './shown-files.ts'
 import type { PlaygroundPorts } from '../../playground/stores/ports.ts'
 import { createLessonStores } from '../../lesson/stores/create-stores.ts'
@@ -35,6 +35,8 @@ export interface DraftState {
   reading: ParsedDraft
   /** Where the author has put the cursor in lesson.md, counted from the end of the frontmatter, which others edit too. */
   cursor: number | undefined
+  /** Whether the table shows what a learner with the starter reads. */
+  showsFeedback?: boolean
 }
 
 /** A draft that is open in the editor. Its `workspace` shows one version of the services; `files` is all of it. */
@@ -42,6 +44,8 @@ export interface OpenDraft extends ProjectStores {
   id: string
   files: WorkspaceStore
   state: StoreApi<DraftState>
+  /** For a lesson on disk: its page for learners, whose version changes with each save. */
+  site?: StoreApi<{ lessonId: string; version: string | undefined }>
   library: Library
   prover: Prover
   proof: Proof['store']
@@ -67,43 +71,97 @@ function withoutPreparing(ports: PlaygroundPorts): PlaygroundPorts {
   }
 }
 
-/** Opens a draft. It is stored like a project of the playground. `tell` shows a message. */
+/** Where a draft is kept, and what checks it. */
+export interface DraftHome {
+  id: string
+  /** The draft as it was opened. Its history is stored under its id. */
+  stored: Lesson
+  files: WorkspaceStore
+  ports: PlaygroundPorts
+  library: Library
+  reader: DraftReader
+  /** Begins to save the draft, and to check it. */
+  attach(editor: DraftEditor): Pick<OpenDraft, 'autosave' | 'folder' | 'playground'> & { proof: Proof }
+}
+
+export interface DraftEditor extends Pick<OpenDraft, 'prover' | 'history' | 'state' | 'write'> {
+  /** Whether the draft's last change was made in this editor. */
+  isEditedHere(): boolean
+  /** Reads the draft again although it has not changed. */
+  reread(): void
+}
+
+/** Opens a draft of this browser. It is stored like a project of the playground. `tell` shows a message. */
 export async function openDraft(id: string, authoring: Authoring, tell: (text: string) => void): Promise<OpenDraft> {
   const [storage, projects] = await Promise.all([authoring.ports.projects(), authoring.app.projects()])
   // A draft that is here opens at once, and follows if the school has a later one.
   const arrived = authoring.app.schoolWork?.lessonDrafts?.sync()
   const project = (await storage.read(id)) ?? (await arrived?.then(() => storage.read(id)))
   if (project?.kind !== 'lesson') throw new Error(DRAFT_NOT_FOUND)
-  const ports: PlaygroundPorts = {
-    ...withoutPreparing(authoring.ports),
-    drafts: storage.drafts,
-    loadWorld: () => authoring.ports.loadWorld(state.getState().reading.loaded.worldOf ?? ''),
-  }
+  const ports: PlaygroundPorts = { ...authoring.ports, drafts: storage.drafts }
   const { files: first, ...card } = project
   const stored: Lesson = { ...folderToLesson(project.name, first), id: toDraftId(id), open: [] }
   const loaded = await loadDraft(stored.id, ports)
   if (loaded.problem !== '') throw new Error(loaded.problem)
   const files = createWorkspace(stored, loaded.draft)
+  const library = await authoring.library(files.getState().files)
+
+  const attach: DraftHome['attach'] = ({ prover, history, state, write }) => {
+    const from = { stored: loaded.stored, restored: loaded.draft !== loaded.stored, tab: ports.newId() }
+    const autosave = autosaveWorkspace(stored, files, from, ports)
+    state.subscribe(({ reading: { settled } }, before) => {
+      // The list of drafts shows the title. If the browser refuses this, it refuses the draft too, and says so.
+      if (settled.title !== before.reading.settled.title) projects.rename(id, settled.title).catch(() => {})
+    })
+    return {
+      // A drill or an exam takes many minutes to prove.
+      proof: createProof(prover, ports.timers, write, state.getState().reading.loaded.lesson.sitting !== undefined),
+      autosave: {
+        ...autosave,
+        // If the storage is full, the editor has said so already.
+        yieldToOther: () =>
+          history.beforeReplacing(files.getState().files).then(autosave.yieldToOther, autosave.yieldToOther),
+      },
+      folder: null,
+      playground: {
+        card: createStore(() => card),
+        rename: (name: string) => projects.rename(id, name),
+        shareFiles: () => Promise.reject(new Error('Choose Publish to share a lesson.')),
+      },
+    }
+  }
+  return editDraft({ id, stored, files, ports, library, reader: readerOfLibrary(library), attach }, authoring, tell)
+}
+
+/** Opens the editor on a draft, wherever that is kept. */
+export async function editDraft(
+  home: DraftHome,
+  authoring: Authoring,
+  tell: (text: string) => void,
+): Promise<OpenDraft> {
+  const { id, stored, files, library, reader } = home
+  const ports: PlaygroundPorts = {
+    ...withoutPreparing(home.ports),
+    loadWorld: () => home.ports.loadWorld(state.getState().reading.loaded.worldOf ?? ''),
+  }
   const draft = (): Files => files.getState().files
-  const library = await authoring.library(draft())
-  const reading = await readDraft(draft(), library)
+  const reading = await readDraft(draft(), reader)
   const { focus = { kind: 'starter' } } = placeInView(files.getState().active)
   const state = createStore<DraftState>()(() => ({ focus, reading, cursor: undefined }))
-  const from = { stored: loaded.stored, restored: loaded.draft !== loaded.stored, tab: ports.newId() }
-  const autosave = autosaveWorkspace(stored, files, from, ports)
 
+  let written: Files | undefined
   function write(edits: FileEdits): boolean {
     const { hold, revision } = files.getState()
     const next = applyEdits(draft(), edits)
     if (!canEdit(hold) || Object.keys(computeFileEdits(draft(), next)).length === 0) return false
     history.beforeEdit(draft(), proof.store.getState())
-    files.setState({ files: next, revision: revision + 1 })
+    files.setState({ files: (written = next), revision: revision + 1 })
     return true
   }
   const history = createHistory(stored.id, ports)
-  const prover = new Prover(authoring.ports, write)
-  // A drill or an exam takes many minutes to prove.
-  const proof = createProof(prover, ports.timers, write, reading.loaded.lesson.sitting !== undefined)
+  const prover = new Prover(home.ports, write)
+  const isEditedHere = (): boolean => draft() === written
+  const { proof, ...saving } = home.attach({ prover, history, state, write, isEditedHere, reread })
   const mutations = createMutations(prover)
 
   /** The run and the checks keep this object, so it is changed in place. React gets a copy. */
@@ -136,30 +194,34 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
 
   let cancelReading = (): void => {}
   let isClosed = false
+  let isReadingStale = false
   async function read(): Promise<ParsedDraft> {
     cancelReading()
     const last = state.getState().reading
-    if (last.draft === draft()) return last
-    const next = await readDraft(draft(), library, last)
+    if (last.draft === draft() && !isReadingStale) return last
+    isReadingStale = false
+    const next = await readDraft(draft(), reader, last)
     if (isClosed) return next
     if (next.draft !== draft()) return read()
     lessonInView = { ...Object.assign(lesson, next.settled) }
     state.setState({ reading: next })
     proof.begin(next)
-    // The list of drafts shows the title. If the browser refuses this, it refuses the draft too, and says so.
-    if (next.settled.title !== last.settled.title) projects.rename(id, next.settled.title).catch(() => {})
     return next
+  }
+  function readSoon(): void {
+    cancelReading()
+    cancelReading = ports.timers.after(READ_AFTER_MS, () => void read().catch((error: unknown) => tell(String(error))))
+  }
+  function reread(): void {
+    isReadingStale = true
+    readSoon()
   }
   const stops = [
     files.subscribe((now, before) => {
       refresh()
       if (now.files === before.files) return
       proof.outdate()
-      cancelReading()
-      cancelReading = ports.timers.after(
-        READ_AFTER_MS,
-        () => void read().catch((error: unknown) => tell(String(error))),
-      )
+      readSoon()
     }),
     state.subscribe((now, before) => {
       if (now.focus !== before.focus || now.reading !== before.reading) refresh()
@@ -170,6 +232,8 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     }),
   ]
   proof.begin(reading)
+  // A folder may have changed during the first reading.
+  if (reading.draft !== draft()) readSoon()
 
   const dispose = (): void => {
     isClosed = true
@@ -189,19 +253,10 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     kind: 'draft',
     lesson,
     ...{ id, files, state, library, prover, proof: proof.store, mutations, history, write, read },
-    autosave: {
-      ...autosave,
-      // If the storage is full, the editor has said so already.
-      yieldToOther: () => history.beforeReplacing(draft()).then(autosave.yieldToOther, autosave.yieldToOther),
-    },
+    ...saving,
     workspace,
     ...lazyBreaks(workspace, own),
     labFiles: runFiles,
-    playground: {
-      card: createStore(() => card),
-      rename: (name: string) => projects.rename(id, name),
-      shareFiles: () => Promise.reject(new Error('Choose Publish to share a lesson.')),
-    },
     ...packages.stores,
     project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, runFiles()),
     async share(options = {}) {

@@ -5,6 +5,7 @@ import { draftToFolder } from '../../../authoring/editing/draft.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { proveLesson } from '../../../authoring/prove-lesson.ts'
+import { runnable } from '../../../authoring/runnable.ts'
 import type { VariantReport } from '../../../authoring/variant-report.ts'
 import type { FileEdits } from '../../../contract/files.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
@@ -21,14 +22,17 @@ import type { ParsedDraft } from './read-draft.ts'
 export type Row = Omit<VariantReport, 'kind'> & { kind: VariantReport['kind'] | 'withheld' }
 
 export interface ProofState {
-  /** `blocked`: the lesson has a mistake with which no check can run. */
-  status: 'running' | 'done' | 'blocked' | 'paused'
+  /** `blocked`: the lesson has a mistake with which no check can run. `unsaved`: edits cannot reach the folder. */
+  status: 'running' | 'done' | 'blocked' | 'paused' | 'unsaved'
   /** The results for the present files so far, and those for earlier files that have none yet. */
   rows: readonly Row[]
   earlier: readonly Row[]
   /** Why the lesson could not be checked, apart from the problems in its files. */
   broken: readonly string[]
-  setPaused(isPaused: boolean): void
+  /** What the lesson still lacks, and other notes, if a command checks it. */
+  advice?: readonly string[]
+  /** Only if the page itself checks the lesson. */
+  setPaused?: (isPaused: boolean) => void
 }
 
 export interface Proof {
@@ -48,16 +52,10 @@ export const isSameRow = (a: Pick<Row, 'kind' | 'name'>, b: Pick<Row, 'kind' | '
 export const isProved = ({ status, rows, broken }: ProofState): boolean =>
   status === 'done' && broken.length === 0 && rows.every(({ ok }) => ok)
 
-/** A mistake in the text, or in one mutant, does not keep the rest from being checked. */
-function runnable(loaded: LoadedLesson): LoadedLesson {
-  const isSound = (name: string): boolean => !loaded.problems.some(({ file }) => file.startsWith(`mutants/${name}/`))
-  return {
-    ...loaded,
-    problems: loaded.fatal,
-    script: loaded.problems.some(({ file }) => file === 'lesson.md') ? undefined : loaded.script,
-    mutants: loaded.mutants.filter(({ name }) => isSound(name)),
-    ...(loaded.variants && { variants: loaded.variants.map(runnable) }),
-  }
+/** Returns the table after an edit, when all its results are those of earlier files. */
+export function withOutdatedRows({ status, rows, earlier }: ProofState): Partial<ProofState> {
+  const kept = earlier.filter((old) => !rows.some((row) => isSameRow(row, old)))
+  return { status: status === 'paused' ? status : 'running', rows: [], earlier: [...rows, ...kept], broken: [] }
 }
 
 /** Runs further checks on the solution, beside the lesson's own files in checks/. `only` selects them, as pytest's -k does. */
@@ -95,14 +93,7 @@ export function createProof(
 
   function outdate(): void {
     running.abort()
-    const { status, rows, earlier } = store.getState()
-    const kept = earlier.filter((old) => !rows.some((row) => isSameRow(row, old)))
-    store.setState({
-      status: status === 'paused' ? status : 'running',
-      rows: [],
-      earlier: [...rows, ...kept],
-      broken: [],
-    })
+    store.setState(withOutdatedRows)
   }
 
   function begin(reading: ParsedDraft): void {

@@ -10,11 +10,11 @@ const NEW_FOR = 60_000
 /** [K16] Tells the reminder whenever the learner changes something that only this browser has. */
 export function useNoteWork(): void {
   const { reminder, progress, platform, schoolWork } = useAppStores<BackupApp>()
-  const { kind, workspace, playground } = useLessonStores<ProjectStores>()
+  const { kind, folder, workspace, playground } = useLessonStores<ProjectStores>()
   useEffect(() => {
     // A learning platform or a school stores the work on lessons, and its own bar says what it lacks.
     const isOnPlatform = (platform ?? schoolWork) !== undefined && kind === 'lesson'
-    if (isOnPlatform || kind === 'link' || kind === 'folder' || kind === 'host') return
+    if (isOnPlatform || kind === 'link' || folder || kind === 'host') return
     const note = () =>
       void reminder().then(
         (store) => store?.getState().noteWork(),
@@ -28,5 +28,5 @@ export function useNoteWork(): void {
     return () => {
       for (const stop of stops) stop()
     }
-  }, [reminder, progress, platform, schoolWork, kind, workspace, playground])
+  }, [reminder, progress, platform, schoolWork, kind, folder, workspace, playground])
 }

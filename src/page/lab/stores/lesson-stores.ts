@@ -68,8 +68,10 @@ export interface FolderState {
 export interface OpenFolder {
   name: string
   store: StoreApi<FolderState>
-  /** Adds a first service to a folder without a lab. */
-  addFirstFiles(): Promise<void>
+  /** The folder's files by their paths in it. The editor for lessons shows them under other paths. */
+  workspace: WorkspaceStore
+  /** Adds a first service to a project's folder without a lab. */
+  addFirstFiles?(): Promise<void>
 }
 
 export interface SharedState {

@@ -8,7 +8,7 @@ export interface ShareOptions {
   onSecrets?(secrets: Secret[]): void
 }
 
-/** [PG24] The run has had a draft's solution or a wrong solution, and the author has not asked to share that. */
+/** [PG24] The run has had a draft's solution or a mutant, and the author has not asked to share that. */
 export class SolutionInLink extends Error {
   override name = 'SolutionInLink'
   override message = 'This run contains the lesson’s solution or a mutant, so no link was created.'

@@ -69,7 +69,7 @@ function NoLab({ folder }: { folder: OpenFolder }) {
   const files = useWorkspace((workspace) => workspace.files)
   const { lessons, labs } = useMemo(() => findNestedProjects(files), [files])
   const [problem, setProblem] = useState('')
-  const addFirst = () => void folder.addFirstFiles().catch((error: unknown) => setProblem(getErrorMessage(error)))
+  const addFirst = () => void folder.addFirstFiles?.().catch((error: unknown) => setProblem(getErrorMessage(error)))
   if (lessons.length > 0) {
     return (
       <div className={styles.first}>

@@ -126,7 +126,7 @@ export class Page {
       const authoring = (await app.authoring!()) as unknown as Authoring
       const { openDraft } = await import('../../../../src/page/authoring/stores/open-draft.ts')
       const stores = await openDraft(await this.#findOrCreate('lesson'), authoring, () => {})
-      stores.proof.getState().setPaused(true)
+      stores.proof.getState().setPaused!(true)
       return { stores }
     }
     const lesson = await app.loadLesson(site.ids[place])

@@ -1,16 +1,12 @@
-import { createStore } from 'zustand/vanilla'
 import { setUpForChecks } from '../../breaks/stores/set-up.ts'
 import { selectPytestFiles, selectServiceFiles, selectTextFiles, type Folder } from '../../../shared/stores/contract.ts'
-import { computeFileEdits } from '../../../shared/stores/files.ts'
-import type { FolderState } from '../../../lab/stores/lesson-stores.ts'
 import { openOwnRun } from '../../../lab/stores/own-run.ts'
 import { locateMistakes } from '../../../lesson/locator/stores/locate-mistakes.ts'
 import { openPackages, type PackageStores } from '../../packages/stores/packages.ts'
 import { contextFolder } from '../../../../lab/reload/affected-services.ts'
 import type { SettingsStore } from '../../../shared/stores/settings.ts'
 import { buildSharePath } from '../../../workbench/share/stores/share-link.ts'
-import { createWorkspace } from '../../../lab/stores/workspace.ts'
-import { syncFolder, withUnwritten } from './sync.ts'
+import { openSynced } from './sync.ts'
 import { chooseInitialFiles, toLinkBaseLesson, folderToLesson } from './lesson.ts'
 import type { FolderPorts } from './ports.ts'
 import { createLessonStores } from '../../../lesson/stores/create-stores.ts'
@@ -26,16 +22,7 @@ export async function openFolder(
   const { files: found, left } = await folder.read()
   const { lab } = await ports.readLab(selectServiceFiles(found))
   const lesson = folderToLesson(folder.name, found, lab?.services.map(contextFolder))
-  const { files: begun, known } = withUnwritten(found, ports.folderJournal.read(folder.id))
-  const workspace = createWorkspace(lesson, {
-    lessonId: lesson.id,
-    version: 0,
-    edits: computeFileEdits(found, begun),
-    open: lesson.open,
-    active: lesson.open[0] ?? '',
-  })
-  const store = createStore<FolderState>()(() => ({ conflicts: [], left }))
-  const autosave = syncFolder(folder, workspace, known, (conflicts) => store.setState({ conflicts }), ports)
+  const { workspace, store, autosave } = openSynced(folder, lesson, left, ports)
   const all = () => workspace.getState().files
   const files = () => selectServiceFiles(all())
   const checks = () => selectPytestFiles(all())
@@ -57,6 +44,7 @@ export async function openFolder(
     folder: {
       name: folder.name,
       store,
+      workspace,
       async addFirstFiles() {
         const first = await ports.folders.firstFiles()
         for (const [path, text] of Object.entries(first))

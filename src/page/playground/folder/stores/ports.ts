@@ -1,3 +1,4 @@
+import type { ServedFolder } from '../../../../contract/folder.ts'
 import type { Folder, ProseSection, Lesson } from '../../../shared/stores/contract.ts'
 import type { LessonPorts } from '../../../lesson/stores/ports.ts'
 import type { BreaksPorts, BreaksStores } from '../../breaks/stores/state.ts'
@@ -7,8 +8,8 @@ import type { AppStores } from '../../../shared/stores/app-stores.ts'
 
 /** The ways to open a folder on the learner's machine. */
 export interface FolderPicker {
-  /** The folder that `faultline open` serves with this page; null for any other page. */
-  served: (() => Promise<Folder>) | null
+  /** The folder that a command serves with this page; null for any other page. */
+  served: (() => Promise<ServedFolder>) | null
   /**
    * Lets the learner choose a folder; resolves to null if they cancel. The function is null if the browser lacks this.
    * Needs a click.

@@ -1,11 +1,12 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
 import { getErrorMessage } from '../../../../lib/error-message.ts'
-import type { FileContent, Files, Folder } from '../../../shared/stores/contract.ts'
-import { applyEdits, isSameContent, type ProjectFiles } from '../../../shared/stores/files.ts'
-import type { FolderConflict } from '../../../lab/stores/lesson-stores.ts'
+import type { FileContent, Files, Folder, Lesson } from '../../../shared/stores/contract.ts'
+import { applyEdits, computeFileEdits, isSameContent, type ProjectFiles } from '../../../shared/stores/files.ts'
+import type { FolderConflict, FolderState } from '../../../lab/stores/lesson-stores.ts'
 import type { Autosave } from '../../../lab/stores/saving/autosave.ts'
 import type { FolderJournal, UnwrittenEdits } from '../../../shared/stores/storage/types.ts'
 import type { Timers } from '../../../shared/stores/ports.ts'
-import { computeLoss, type EditLock, type WorkspaceStore } from '../../../lab/stores/workspace.ts'
+import { computeLoss, createWorkspace, type EditLock, type WorkspaceStore } from '../../../lab/stores/workspace.ts'
 import { mergeFolderChanges, type FolderMergeResult } from './merge.ts'
 
 /** How long (ms) an edit waits for the next one before it is written, and a change in the folder before it is read. */
@@ -27,7 +28,7 @@ const MAX_ATTEMPTS = 5
  * read. If both sides have changed a file, the learner chooses a version. `known`: the last version on which page and
  * folder agreed. `tell` receives the files that wait for a choice.
  */
-export function syncFolder(
+function syncFolder(
   folder: Folder,
   workspace: WorkspaceStore,
   known: ProjectFiles,
@@ -88,7 +89,7 @@ export function syncFolder(
     conflicts = both
     tell(both.map((path) => ({ path, theirs: theirs[path] ?? null })))
     const state = workspace.getState()
-    const hold: EditLock = both.length > 0 ? 'conflict' : 'editing'
+    const hold: EditLock = folder.isReadOnly ? 'viewing' : both.length > 0 ? 'conflict' : 'editing'
     if (files === state.files) {
       if (state.hold !== hold) workspace.setState({ hold })
       return unwritten
@@ -178,14 +179,32 @@ export function syncFolder(
   }
 }
 
+/** Makes a workspace of a folder's files, which are `lesson.start`, and keeps the two in step. */
+export function openSynced(
+  folder: Folder,
+  lesson: Lesson,
+  left: FolderState['left'],
+  ports: FolderSyncPorts,
+): { workspace: WorkspaceStore; store: StoreApi<FolderState>; autosave: Autosave } {
+  const { files: begun, known } = withUnwritten(lesson.start, ports.folderJournal.read(folder.id))
+  const workspace = createWorkspace(lesson, {
+    lessonId: lesson.id,
+    version: 0,
+    edits: computeFileEdits(lesson.start, begun),
+    open: lesson.open,
+    active: lesson.open[0] ?? '',
+  })
+  if (folder.isReadOnly) workspace.setState({ hold: 'viewing' })
+  const store = createStore<FolderState>()(() => ({ conflicts: [], left }))
+  const autosave = syncFolder(folder, workspace, known, (conflicts) => store.setState({ conflicts }), ports)
+  return { workspace, store, autosave }
+}
+
 /**
  * Applies the edits that an earlier page could not write to the folder's files. `known`: the last version on which both
  * agreed.
  */
-export function withUnwritten(
-  files: ProjectFiles,
-  left: UnwrittenEdits | null,
-): { files: ProjectFiles; known: ProjectFiles } {
+function withUnwritten(files: ProjectFiles, left: UnwrittenEdits | null): { files: ProjectFiles; known: ProjectFiles } {
   const entries = Object.entries(left ?? {})
   return {
     files: applyEdits(files, Object.fromEntries(entries.map(([path, { text }]) => [path, text]))),

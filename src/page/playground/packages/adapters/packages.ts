@@ -1,4 +1,4 @@
-import packages from 'virtual:packages'
+import ofBuild from 'virtual:packages'
 import type { Files } from '../../../../contract/files.ts'
 import type { Lab } from '../../../../contract/lab.ts'
 import type { PackUse } from '../../../../contract/packs.ts'
@@ -8,6 +8,11 @@ import { fetchOk, retryUnlessUpdated, tabManifest, verifyHash } from '../../../.
 import { nameInSite } from '../../../../lib/site-file.ts'
 import type { ImageManifest } from '../../../../process/image.ts'
 import { isPageOutdated } from '../../../shared/page-version.ts'
+
+let packages = ofBuild
+
+/** The site of `faultline author` gains packages while the page is open. */
+export const replaceSitePackages = (list: typeof ofBuild): void => void (packages = list)
 
 /** The packages of this site. Each is fetched for the first lab that uses it. */
 const fetched = new Map<string, Promise<Uint8Array>>()

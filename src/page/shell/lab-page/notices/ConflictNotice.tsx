@@ -45,7 +45,7 @@ export default function ConflictNotice({
       Nothing is overwritten until you choose. {problem}
       {isComparing && (
         <Suspense>
-          <ConflictDialog conflicts={conflicts} onClose={() => setComparing(false)} />
+          <ConflictDialog folder={folder} onClose={() => setComparing(false)} />
         </Suspense>
       )}
     </Notice>
