@@ -11,6 +11,7 @@ export type Act =
   | { do: 'clear'; fault?: SavedFault }
   /** `service` may also be one of its replicas, such as `orders-2`. */
   | { do: 'crash' | 'stop' | 'restart'; service: string }
+  | { do: 'publish'; service: string; channel: string; body: string }
   | { do: 'wait'; ms: number }
   /** Without `replace`, the file becomes that of the solution. */
   | { do: 'edit'; path: string; replace?: [old: string, next: string] }

@@ -41,6 +41,8 @@ export interface CallPattern {
   method?: string
   path?: string
   body?: string
+  /** By their names in lower case. '' stands for a header that is absent. */
+  headers?: Record<string, string>
 }
 
 /**

@@ -2,6 +2,7 @@ import { isJsonType, parseRequestJson, requestLine, type Act, type ActOfType } f
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lesson, SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { slug } from '../../course/lesson/slug.ts'
+import { shellQuote } from '../../lib/shell-quote.ts'
 import { withBlock, withEntry, withInline, type InsertResult } from '../editing/edit-text.ts'
 
 /** A lesson.md with the requests and faults that it has. */
@@ -89,6 +90,13 @@ interface Step {
   when?: string
 }
 
+const formatLink = (words: string, target: string): string =>
+  `[${escaped(words)}](<${target.replaceAll(/[<>%&\\\n\r]/g, encodeURIComponent)}>)`
+
+/** A verb that tells `faultline check` what the learner does. */
+const byHand = (verb: string, ...words: string[]): string =>
+  formatLink(verb, `do:${[verb, ...words.map(shellQuote)].join(' ')}`)
+
 const PAST = { crash: 'crashes', stop: 'stops', restart: 'restarts' }
 
 function stepsOf(acts: readonly Act[], saved: Saved): Step[] {
@@ -121,16 +129,16 @@ function stepsOf(acts: readonly Act[], saved: Saved): Step[] {
       }
       case 'kubectl': {
         const line = kubectlLine(act.args)
-        const link = `[${escaped(line)}](<kubectl:${line.replace(/^kubectl /, '').replaceAll(/[<>%]/g, encodeURIComponent)}>)`
+        const link = formatLink(line, line.replace(/^kubectl /, 'kubectl:'))
         return { link, sentence: `Run ${link}.` }
       }
       case 'publish': {
         const { channel, body } = act.message
-        const sentence = `In [the Bus panel](panel:bus), publish ${escaped(body)} to ${escaped(channel)}.`
+        const sentence = `In [the Bus panel](panel:bus), ${byHand('publish', act.process, channel, body)} ${escaped(body)} to ${escaped(channel)}.`
         return { sentence, ...(/^\S+$/.test(channel) && { when: `message ${channel} is sent` }) }
       }
       default: {
-        const sentence = `On the map, ${act.type} ${escaped(act.process)}.`
+        const sentence = `On the map, ${byHand(act.type, act.process)} ${escaped(act.process)}.`
         return { sentence, when: `service ${act.process.replace(/-\d+$/, '')} ${PAST[act.type]}` }
       }
     }

@@ -109,6 +109,10 @@ export class Performer {
       }
       case 'kubectl':
         return [{ type: 'kubectl', id: this.#newId(), args: act.args }]
+      case 'publish': {
+        const message = { channel: act.channel, key: null, headers: [], body: act.body }
+        return [{ type: 'publish', process: this.#processesOf(act.service)[0]!, message }]
+      }
       case 'inject':
       case 'toggle': {
         const { name: id, spec, scope } = act.fault

@@ -14,6 +14,7 @@ const FORMS = {
   crash: '`crash SERVICE`',
   stop: '`stop SERVICE`',
   restart: '`restart SERVICE`',
+  publish: "`publish BROKER CHANNEL 'BODY'`",
   wait: '`wait 10s`',
   kubectl: '`kubectl ARGUMENTS`',
   edit: "`edit PATH`, or `edit PATH 'OLD' 'NEW'`",
@@ -75,6 +76,11 @@ function readArguments(verb: Verb, words: string[], targets: ConditionTargets): 
     case 'restart': {
       const isReplica = targets.services.includes(text.replace(/-\d+$/, ''))
       return [{ do: verb, service: isReplica ? text : findNamed(text, targets.services, 'service') }]
+    }
+    case 'publish': {
+      const [broker = '', channel = '', body = ''] = words
+      const service = findNamed(broker, targets.services, 'service')
+      return words.length === 3 ? [{ do: verb, service, channel, body }] : null
     }
     case 'wait': {
       const ms = readDuration(text)

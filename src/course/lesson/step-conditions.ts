@@ -317,8 +317,20 @@ function faultPattern(fault: SavedFault, all: SavedFault[]): FaultPattern {
   }
 }
 
-function callPattern({ method, url, body }: SavedRequest, all: SavedRequest[]): CallPattern {
+/** Uses the body and the headers only where they tell the request from the lesson's others. */
+function callPattern(request: SavedRequest, all: SavedRequest[]): CallPattern {
+  const { method, url, body } = request
   const { hostname, pathname, search } = new URL(url)
-  const isOnly = all.filter((other) => other.method === method && other.url === url).length === 1
-  return { service: hostname, method, path: pathname + search, ...(isOnly ? {} : { body }) }
+  const alike = all.filter((other) => other.method === method && other.url === url)
+  const [own = {}, ...twins] = [request, ...alike.filter((other) => other.body === body)].map(({ headers }) =>
+    Object.fromEntries(headers.map(([name, value]) => [name.toLowerCase(), value])),
+  )
+  const telling = twins.flatMap(Object.keys).filter((name) => twins.some((twin) => twin[name] !== own[name]))
+  return {
+    service: hostname,
+    method,
+    path: pathname + search,
+    ...(alike.length > 1 && { body }),
+    ...(telling.length > 0 && { headers: Object.fromEntries(telling.map((name) => [name, own[name] ?? ''])) }),
+  }
 }

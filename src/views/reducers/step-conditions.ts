@@ -75,7 +75,7 @@ export const metConditions = (conditions: readonly Condition[]) =>
       }
       // A fault counts if it was active when the request was sent, because learners may clear it while they wait for
       // the response.
-      const fitting = (request: Required<CallPattern>, sent = event.t): Call['fits'] =>
+      const fitting = (request: SeenCall, sent = event.t): Call['fits'] =>
         conditions.flatMap((condition, i) =>
           condition.on === 'call' && isCall(condition.to, request) ? { i, isDuring: isDuring(i, sent) } : [],
         )
@@ -129,9 +129,7 @@ export const metConditions = (conditions: readonly Condition[]) =>
           const asked = event.request === undefined ? undefined : state.calls.get(event.request)
           if (event.request !== undefined) state.calls.delete(event.request)
           const service = state.services.get(event.to) ?? event.to
-          const fits =
-            asked?.fits ??
-            fitting({ service, method: event.method, path: event.path, body: event.body.text }, event.sent)
+          const fits = asked?.fits ?? fitting({ ...event, service, body: event.body.text }, event.sent)
           state.calls.set(event.exchange, { sent: event.sent, fits })
           return
         }
@@ -168,13 +166,18 @@ export function fits({ spec, from, to }: FaultPattern, fault: Pick<FaultView, 's
 const isEnd = (wanted: string | undefined, end: string | undefined): boolean =>
   wanted === undefined || end === undefined || wanted === end
 
-export function calledBy({ method, url, body }: Pick<HttpRequest, 'method' | 'url' | 'body'>): Required<CallPattern> {
-  if (!URL.canParse(url)) return { service: '', method, path: '', body }
+type SeenCall = Required<Omit<CallPattern, 'headers'>> & Pick<HttpRequest, 'headers'>
+
+export function calledBy({ method, url, body, headers }: Omit<HttpRequest, 'id'>): SeenCall {
+  if (!URL.canParse(url)) return { service: '', method, path: '', body, headers }
   const { hostname, pathname, search } = new URL(url)
-  return { service: hostname, method, path: pathname + search, body }
+  return { service: hostname, method, path: pathname + search, body, headers }
 }
 
-export const isCall = (wanted: CallPattern, request: Required<CallPattern>): boolean =>
+export const isCall = (wanted: CallPattern, request: SeenCall): boolean =>
+  Object.entries(wanted.headers ?? {}).every(([name, value]) =>
+    fitsTemplate(value, request.headers.find(([one]) => one.toLowerCase() === name)?.[1] ?? ''),
+  ) &&
   wanted.service === request.service &&
   (wanted.method ?? request.method) === request.method &&
   (wanted.path === undefined || samePath(wanted.path, request.path)) &&

@@ -56,6 +56,7 @@ request: create-an-order
     ['send create-an-order 2 times; Wait 1.5 s', [order, order, { do: 'wait', ms: 1500 }]],
     ['inject Slow payments;clear;', [{ do: 'inject', fault: slow }, { do: 'clear' }]],
     ['send create-an-order with timeout 1s', [{ request: { timeout: 1000 } }]],
+    [`publish orders mails '{"a": 1}'`, [{ service: 'orders', channel: 'mails', body: '{"a": 1}' }]],
     ['stop orders-2', [{ do: 'stop', service: 'orders-2' }]],
     [`edit orders/main.py 'a; b' ""`, [{ do: 'edit', path: 'orders/main.py', replace: ['a; b', ''] }]],
     ['kubectl get pods; meanwhile', [{ do: 'kubectl', args: ['get', 'pods'], meanwhile: true }]],

@@ -31,6 +31,25 @@ describe('[D1] the log meets a condition', () => {
     expect(met(gets(outcome), log)).toBe(expected)
   })
 
+  it.each([
+    [{ 'x-user': 'mia' }, true],
+    [{ 'x-user': 'ben' }, false],
+    [{ 'x-user': '' }, false],
+    [{ cookie: '' }, true],
+  ])('a request from Mia: %j is %s', (headers, expected) => {
+    const log = script()
+    const request = {
+      id: 'r',
+      method: 'GET',
+      url: 'http://orders:8001/orders/7',
+      headers: [['X-User', 'mia']],
+      body: '',
+    }
+    log.add(1, '', 'command', { step: 1, command: { type: 'http', request } as never })
+    log.add(2, 'client', 'client.failed', { request: 'r', error: 'refused' })
+    expect(met({ on: 'call', to: { ...get, headers }, gets: { status: 'none' } }, log)).toBe(expected)
+  })
+
   it('no response: a refused connection, and one that the caller gave up', () => {
     const refused = script()
     refused.add(1, '', 'command', {
