@@ -8,6 +8,7 @@ import { byIsolation } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
 import { gzipped } from './tools/vite/gzipped.ts'
+import { figures } from './tools/vite/figures.ts'
 import { launcher } from './tools/vite/launcher.ts'
 import { lessons } from './tools/vite/lessons.ts'
 import { oneLanguage } from './tools/vite/one-language.ts'
@@ -86,7 +87,7 @@ export default defineConfig(({ mode }) => ({
     gzipped(),
     ...[
       manual(),
-      ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
+      ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages(), figures()]),
       projectPackages(),
     ].map((plugin) => withFilter(plugin, ONLY_VIRTUAL)),
     preloadLesson(),

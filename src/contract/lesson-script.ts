@@ -1,3 +1,4 @@
+import type { FigureVersion, FigureView } from './figure.ts'
 import type { SavedFault, SavedRequest } from './saved-actions.ts'
 
 /** [D60] One thing that a learner does to the lab. */
@@ -42,5 +43,15 @@ export type Cue = { line: number } &
     /** `lines`: those of the step's conditions. */
     | { is: 'end of step'; step: number; lines: number[] }
     | { is: 'prediction'; prediction: number; answers: { line: number; isMarked: boolean }[] }
+    /** It runs in a lab of its own. What `before` does is not drawn. */
+    | {
+        is: 'figure'
+        id: string
+        title: string
+        view: FigureView
+        versions: FigureVersion[]
+        before: Act[]
+        acts: Act[]
+      }
   )
 export type CueOf<K extends Cue['is']> = Extract<Cue, { is: K }>

@@ -1,5 +1,6 @@
 import type { Lab, SourceProblem } from './lab.ts'
 import type { Edition } from './edition.ts'
+import type { DrawnFigure } from './figure.ts'
 import type { Files } from './files.ts'
 import type { HelpStep } from './help.ts'
 import type { Review } from './review.ts'
@@ -86,6 +87,8 @@ export interface Lesson {
   steps?: LessonStep[]
   /** In the order of the text. */
   predictions?: Prediction[]
+  /** [D90] Present if the text has figures. It holds, by their ids, those that are no files of a site. */
+  figures?: Record<string, DrawnFigure>
   sources: { title: string; url: string }[]
   /** The name of the lesson's course, if it has one. */
   course?: string

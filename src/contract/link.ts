@@ -79,6 +79,8 @@ export const runLinkSchema = z.object({
   failure: z.optional(z.object({ title: failureText, story: failureText })),
   /** The sender's secrets were replaced, so the log cannot be the same, and the moment has no hash of it. */
   hasStandIns: z.optional(z.boolean()),
+  /** [D93] It is the run of a lesson's figure, and this panel shows it best. A panel that the page lacks is ignored. */
+  figure: z.optional(z.string().check(z.maxLength(40))),
   /** Only in a link from the playground. Without a moment, such a link holds no run. */
   project: z.optional(projectSchema),
 })

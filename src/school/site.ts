@@ -34,7 +34,7 @@ export async function buildSchoolSite(
 
   const { siteCourse } = await import('../publish/site/course.ts')
   const loaded = await loadLessonsCached(root)
-  const course = await update.read(() => siteCourse(root, { loaded, solutions, dealsExams: true }))
+  const course = await update.read(() => siteCourse(root, { loaded, solutions, dealsExams: true, drawsFigures: true }))
   if (course.problems.length > 0) throw new UsageError('the course has problems:', course.problems)
   sayAll(course.notes)
   function install(folder: string, kept: ReadonlySet<string>): void {

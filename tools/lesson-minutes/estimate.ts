@@ -15,7 +15,7 @@ const EXERCISE = /^:::+ exercise (.*)\n((?:(?:when|was|layout):.*\n)*)/gm
 function wordsIn(markdown: string): number {
   const prose = markdown
     .replace(/```.*?```/gs, '')
-    .replace(/\]\((<[^>]*>|[^)]*)\)|^ *(when|check|was|request|fault|layout):.*/gm, '')
+    .replace(/\]\((<[^>]*>|[^)]*)\)|^ *(when|check|was|request|fault|layout|view|code|before|do):.*/gm, '')
   return prose.split(/\s+/).filter((word) => /[\p{L}\p{N}_]/u.test(word)).length
 }
 

@@ -37,6 +37,12 @@ const LESSON = 'virtual:lesson/'
 const FOR_CLASS =
   'The course is for a class, so its site has no solutions. To publish them, run `npx faultline build . --solutions`.'
 
+/** Lets other plugins use the same lessons, which take seconds to read. */
+export interface LessonsApi {
+  loaded(): Promise<LessonOnDisk[]>
+  hasSolutions(): Promise<boolean>
+}
+
 /** `root`: the folder that contains lessons/ and sandbox-templates/. */
 export function lessons(root = ROOT): Plugin {
   const watched = [path.join(root, 'lessons'), path.join(root, 'sandbox-templates')]
@@ -60,8 +66,7 @@ export function lessons(root = ROOT): Plugin {
   }
   return {
     name: 'faultline:lessons',
-    // Lets the plugin of packages use the same lessons, which take seconds to read.
-    api: loaded,
+    api: { loaded, hasSolutions } satisfies LessonsApi,
     configResolved(config) {
       serving = config.command === 'serve'
     },

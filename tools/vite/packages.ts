@@ -5,7 +5,7 @@ import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import type { PackageFiles } from '../../src/publish/site/package-files.ts'
-import { readLessons } from './lessons.ts'
+import { readLessons, type LessonsApi } from './lessons.ts'
 import { own } from './own.ts'
 
 /**
@@ -26,7 +26,8 @@ export function lessonPackages(root = ROOT): Plugin {
   return {
     name: 'faultline:packages',
     configResolved({ mode, plugins }) {
-      lessons = (plugins.find(({ name }) => name === 'faultline:lessons')?.api as typeof lessons | undefined) ?? lessons
+      lessons =
+        (plugins.find(({ name }) => name === 'faultline:lessons')?.api as LessonsApi | undefined)?.loaded ?? lessons
       isQuick = mode === 'quick'
     },
     buildStart() {

@@ -2,6 +2,7 @@ import { namesOfChecks } from '../../contract/check-names.ts'
 import type { Lesson, LessonCard } from '../../contract/lesson.ts'
 import { PANELS } from '../../contract/panels.ts'
 import { LANGUAGES } from '../../course/lesson/highlight.ts'
+import { CODES, VIEWS } from '../../course/lesson/figures.ts'
 import { CONTAINERS } from '../../course/lesson/markdown-containers.ts'
 import { frontmatterSchema } from '../../course/lesson/schema.ts'
 import { slug } from '../../course/lesson/slug.ts'
@@ -63,6 +64,8 @@ const IN_TEXT: Rule[] = [
   [/^\s*when: (.*)$/, conditions],
   [/^\s*fault: (\S*)$/, ({ faults }) => saved(faults, String)],
   [/^\s*request: (\S*)$/, ({ requests }) => saved(requests, String)],
+  [/^\s*view: (.*)$/, () => plain(VIEWS)],
+  [/^\s*code: (\S*)$/, () => plain(CODES)],
   [/^\s*layout: (\S*)$/, () => plain(['write', 'watch'])],
   [/^\s*```\w+ (\S*)$/, ({ files }) => plain(files)],
   [/^\s*```(\w+)$/, () => plain([...LANGUAGES, 'mermaid'])],

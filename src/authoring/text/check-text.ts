@@ -9,6 +9,7 @@ import { listPredictionActions, runForLog } from '../../course/review/trial-log.
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { noCache, type Cache } from '../cache-port.ts'
+import { checkFigures } from '../figures/check-figures.ts'
 import type { LessonHost } from '../lesson-host.ts'
 import { requestRun } from '../request-run.ts'
 import type { VariantReport } from '../variant-report.ts'
@@ -26,12 +27,13 @@ interface Judgement {
 /** What of a move decides a result. Rewording the text changes none of it. */
 const essenceOf = ({ cue, act }: Move): unknown => act ?? (cue.is === 'action' ? cue.link?.kind : cue.is)
 
-/** [D60] Plays a lesson's text on its first seed: its links, its steps and its predictions. */
+/** [D60] Plays a lesson's text on its first seed: its links, its steps, its predictions and its figures. */
 export function checkText(
   host: LessonHost,
-  { lesson, script }: LoadedLesson,
+  loaded: LoadedLesson,
   cache: Cache = noCache,
 ): { reports: Promise<VariantReport>[]; notes: string[] } {
+  const { lesson, script } = loaded
   if (script === undefined) return { reports: [], notes: [] }
   const { moves, mistakes: inEdits } = planMoves(lesson, script)
   const format = (mistake: Mistake): string => formatProblem({ ...mistake, file: host.pathOf('lesson.md'), key: '' })
@@ -88,6 +90,7 @@ export function checkText(
       }),
     )
   for (const { cue, files } of moves) if (cue.is === 'prediction') reports.push(checkPrediction(cue, files))
+  reports.push(...checkFigures(host, loaded, cache))
   return { reports, notes: links.notes.map(format) }
 
   function checkPrediction(cue: CueOf<'prediction'>, files: Files): Promise<VariantReport> {

@@ -99,7 +99,7 @@ interface ReadCourse {
 async function readForSite({ dir, root, solutions: chosen }: Request): Promise<ReadCourse> {
   const solutions = chosen ?? !isForClass(readCourse(root).settings)
   const loaded = await loadLessonsCached(root)
-  const course = await siteCourse(root, { loaded, solutions })
+  const course = await siteCourse(root, { loaded, solutions, drawsFigures: true })
   if (course.problems.length > 0)
     throw new UsageError('the course has problems, so no site was built:', course.problems)
   if (course.inPage.cards.length === 0)

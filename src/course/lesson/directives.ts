@@ -11,6 +11,7 @@ export interface Directive {
 const KNOWN: Record<string, readonly string[]> = {
   container_exercise_open: ['when', 'layout', 'was'],
   container_predict_open: ['fault', 'request'],
+  container_figure_open: ['view', 'code', 'before', 'do'],
   heading_close: ['was'],
 }
 

@@ -1,5 +1,6 @@
 import createMarkdownIt, { type MarkdownIt, type Token } from 'markdown-it'
 import container from 'markdown-it-container'
+import { FIGURE_ATTRIBUTE } from '../../contract/figure.ts'
 import { PREDICTION_ATTRIBUTE } from './quiz-options.ts'
 
 /** The containers, ::: NAME [title] ... :::, with the default title of each. */
@@ -13,6 +14,7 @@ export const CONTAINERS: Record<string, string> = {
   predict: 'What will happen?',
   tabs: 'Choose one',
   invariants: 'What must always hold',
+  figure: 'Figure',
 }
 
 /** Titles may contain code and emphasis, but no links. */
@@ -26,6 +28,7 @@ export function useContainers(md: MarkdownIt): void {
         if (token.nesting !== 1) return CLOSINGS[name] ?? '</div>\n'
         const shown = titles.renderInline(readContainerTitle(token, name, title))
         if (name === 'predict') return prediction(String(token.attrGet(PREDICTION_ATTRIBUTE)), shown)
+        if (name === 'figure') return figure(token, shown)
         return name === 'exercise' ? exercise(token, shown) : opening(name, shown)
       },
     })
@@ -47,10 +50,17 @@ export const readContainerTitle = ({ info }: Token, name: string, otherwise = CO
 const CLOSINGS: Record<string, string> = {
   hint: '</details>\n',
   directions: '</details>\n',
+  figure: '</figure>\n',
   predict: '<div class="outcome" role="status"></div></div>\n',
 }
 const prediction = (number: string, title: string): string =>
   `<div class="callout callout-predict" role="group" ${PREDICTION_ATTRIBUTE}="${number}"><p class="callout-title">${title}</p>\n`
+
+/** src/page/lesson/Figures.tsx draws it. A figure with a mistake has no id. */
+function figure(token: Token, caption: string): string {
+  const id = token.attrGet(FIGURE_ATTRIBUTE)
+  return `<figure${id === null ? '' : ` ${FIGURE_ATTRIBUTE}="${id}"`}><figcaption>${caption}</figcaption>\n`
+}
 
 /** src/page/lesson/StepTicks.tsx ticks the exercise. */
 function exercise(token: Token, title: string): string {

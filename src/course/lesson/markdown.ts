@@ -36,6 +36,7 @@ export interface Prose {
  *   whose tokens carry --shiki-light and --shiki-dark.
  * - Containers: <div class="callout callout-tip|warning|exercise|invariants" role="note"> with <p class="callout-title">, and
  *   <details class="hint|directions">. An exercise that ticks itself has data-step, and an <i class="tick"> in its title.
+ * - Figures: <figure data-figure> with only a <figcaption>, see figures.ts.
  * - Questions and predictions: a callout with role="group" and a .choice for each answer, with its explanation in .why. A question's are <details>;
  *   a prediction's have a link <a data-predict data-choice>.
  */

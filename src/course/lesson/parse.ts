@@ -148,6 +148,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     sources,
     ...(steps.length === 0 ? {} : { steps }),
     ...(predictions.length === 0 ? {} : { predictions }),
+    ...(script.some((cue) => cue.is === 'figure') ? { figures: {} } : {}),
     ...(data.added === undefined ? {} : { added: data.added }),
     ...(data.splitFrom === undefined ? {} : { splitFrom: data.splitFrom }),
     ...(data.optional ? { isOptional: true as const } : {}),

@@ -3,6 +3,7 @@ import type { Act, Cue, TextLink } from '../../contract/lesson-script.ts'
 import { splitWords } from '../../lib/shell-split.ts'
 import { applyMeanwhile, readActs } from './acts.ts'
 import { getDirectives } from './directives.ts'
+import { readFigure, type FigureOptions } from './figures.ts'
 import { getHandActions } from './links.ts'
 import { STEP_ATTRIBUTE } from './markdown-containers.ts'
 import { getQuizChoices } from './quiz-options.ts'
@@ -14,9 +15,13 @@ const KINDS = ['request', 'fault', 'kubectl', 'panel', 'file'] as const
 const ASIDE = /^(container_(hint|tip|warning|question|predict)|footnote_block)_(open|close)$/
 
 /** [D60] Lists what a learner does who follows a text from top to bottom. Its links must have been rewritten. */
-export function readScript(tokens: Token[], options: StepOptions): Cue[] {
+export function readScript(tokens: Token[], options: StepOptions & FigureOptions): Cue[] {
   const reader = new ScriptReader(options)
-  for (const token of tokens) reader.read(token)
+  let figures = 0
+  for (const [at, token] of tokens.entries()) {
+    if (token.type === 'container_figure_open') reader.cues.push(...readFigure(tokens, at, figures++, options))
+    reader.read(token)
+  }
   return reader.cues
 }
 

@@ -1,8 +1,16 @@
-import { useMemo, type ComponentProps } from 'react'
+import { Suspense, useMemo, type ComponentProps } from 'react'
 import type { Lesson, ProseSection } from '../../contract/lesson.ts'
 import { OpeningHeading } from './OpeningHeading.tsx'
 import styles from '../design/Prose.module.css'
 import { sectionsHtml, textHtml } from './text/text-html.ts'
+import { lazyOptional } from '../design/lazy.tsx'
+import { afterIdleWork } from '../shared/idle.ts'
+
+/** [U18] No part of a lesson's first load. */
+const Figures = lazyOptional(async () => {
+  await afterIdleWork()
+  return import('./Figures.tsx')
+}, 'The figures')
 
 /** Renders only a lesson's text. */
 export function LessonText({ lesson, children, ...article }: { lesson: Lesson } & ComponentProps<'article'>) {
@@ -12,6 +20,7 @@ export function LessonText({ lesson, children, ...article }: { lesson: Lesson } 
       {children}
       <OpeningHeading title={lesson.title} />
       <div dangerouslySetInnerHTML={{ __html: html }} />
+      <Suspense>{lesson.figures && <Figures lesson={lesson} />}</Suspense>
     </article>
   )
 }

@@ -24,6 +24,11 @@ const WORDS: Record<SolutionUse, { title: string; text: string; yes: string }> =
     text: 'This shows an edit that makes the failed checks pass, so it counts as using the solution.',
     yes: 'Show the solution',
   },
+  figure: {
+    title: 'Open this run?',
+    text: 'This run uses code from the model solution, which the lab will show. Your own files are not changed.',
+    yes: 'Open the run',
+  },
   version: {
     title: 'Restore this version?',
     text: 'This version is from before you started over, so restoring it counts as using the solution.',

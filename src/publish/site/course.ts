@@ -20,10 +20,12 @@ import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { asciiSlug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { siteVersions } from '../../node/versions.ts'
+import { warnOnce } from '../../node/warnings.ts'
 import { prefixProblemPaths, warnOfMisplaced, dedupeProblems } from '../../node/find-lessons.ts'
 import { authoringFiles } from './authoring-files.ts'
 import type { CourseBranding } from './branding.ts'
 import { noteOnEditions, noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
+import { figureFiles } from './figure-files.ts'
 import { packageFiles } from './package-files.ts'
 import { worldScript } from './world-script.ts'
 
@@ -51,12 +53,14 @@ interface SiteOptions {
   solutions?: boolean | undefined
   /** [SC31] A school deals the exams' tasks, so the site has none. */
   dealsExams?: boolean
+  /** [D92] Draws the lessons' figures, which may need a sandbox. */
+  drawsFigures?: boolean
 }
 
 /** `root` is the folder that contains lessons/. */
 export async function siteCourse(
   root: string,
-  { some, loaded, solutions = true, dealsExams }: SiteOptions = {},
+  { some, loaded, solutions = true, dealsExams, drawsFigures }: SiteOptions = {},
 ): Promise<SiteCourse> {
   const read = readCourse(root)
   warnOfMisplaced(read)
@@ -91,6 +95,10 @@ export async function siteCourse(
   const packages = await packageFiles(whole)
   for (const [name, content] of packages.files) files.set(name, content)
   for (const [name, content] of await authoringFiles(root, whole, { solutions })) files.set(name, content)
+  const figures = await figureFiles(drawsFigures ? whole : [], { solutions })
+  for (const [name, content] of figures.files) files.set(name, content)
+  // A figure may fail for want of a package, which must not keep a course from its learners.
+  for (const problem of figures.problems) warnOnce(problem)
   files.set(OFFLINE_NEEDS, JSON.stringify(packages.needs))
 
   const inPage = {

@@ -20,6 +20,7 @@ import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 import { gradedEdition } from './graded-edition.ts'
 import type { ReadUpload, UploadToRead } from './read-upload.ts'
+import { withFigures } from './with-figures.ts'
 
 export interface ProofLimits extends GradeLimits {
   givesWay?: boolean
@@ -63,9 +64,13 @@ export async function proveLessonFolder(
     return null
   }
   const graded = gradedEdition(school, read.built, { id: folder.id, part, order: 0 })
-  await check(folder, read.loaded, graded, limits, tell)
+  let { shown } = read
+  await withHost(folder, read.loaded, graded, limits, async (host) => {
+    await check(host, read.loaded, tell)
+    if (isRight) shown = await withFigures(shown, read.loaded, host)
+  })
   const pointsMax = isRight ? await checkWithheld(graded, limits, tell) : 0
-  return isRight ? { ...read, pointsMax } : null
+  return isRight ? { ...read, shown, pointsMax } : null
 }
 
 async function readInThread(
@@ -89,12 +94,12 @@ async function readInThread(
   }
 }
 
-async function check(
+async function withHost(
   folder: LessonFolder,
   loaded: LoadedLesson,
   graded: GradedLesson,
   limits: ProofLimits,
-  tell: (row: ProofRow) => void,
+  use: (host: LessonHost) => Promise<void>,
 ): Promise<void> {
   const givesWay = limits.givesWay ?? false
   const pool = new SandboxPool(1, (onMemory) => createProcessRuntime({ onMemory, givesWay }))
@@ -115,20 +120,26 @@ async function check(
     inSandbox: (task) =>
       pool.run((runtime) => inTime(task(runtime), { ...limits, seconds: computeTimeoutSeconds(graded, limits) }, stop)),
   }
-  let suffix = ''
-  const report = ({ ok, summary, problems, ...variant }: VariantReport): void =>
-    tell({ name: formatVariantLabel(variant) + (variant.kind === 'review' ? '' : suffix), ok, summary, problems })
   try {
     limits.ended.throwIfAborted()
-    await proveLesson(host, loaded, {}, { variant: report, drawn: (_values, i) => (suffix = `, variant ${i + 1}`) })
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error
-    tell(failure('the folder', error.message, error.problems.map(formatProblem)))
+    await use(host)
   } finally {
     limits.ended.removeEventListener('abort', stop)
     stop()
   }
   limits.ended.throwIfAborted()
+}
+
+async function check(host: LessonHost, loaded: LoadedLesson, tell: (row: ProofRow) => void): Promise<void> {
+  let suffix = ''
+  const report = ({ ok, summary, problems, ...variant }: VariantReport): void =>
+    tell({ name: formatVariantLabel(variant) + (variant.kind === 'review' ? '' : suffix), ok, summary, problems })
+  try {
+    await proveLesson(host, loaded, {}, { variant: report, drawn: (_values, i) => (suffix = `, variant ${i + 1}`) })
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    tell(failure('the folder', error.message, error.problems.map(formatProblem)))
+  }
 }
 
 /** Learners' work is stopped after as long, so the rest need not be tried: `stop` ends the whole proof. */

@@ -152,7 +152,7 @@ describe('containers', () => {
   })
   it('an unknown one is reported', () =>
     expect(only(withBody('::: tipp\nx\n:::\n')).help).toContain(
-      '`tip`, `warning`, `exercise`, `hint`, `directions`, `question`, `predict`, `tabs` and `invariants`',
+      '`tip`, `warning`, `exercise`, `hint`, `directions`, `question`, `predict`, `tabs`, `invariants` and `figure`',
     ))
 })
 

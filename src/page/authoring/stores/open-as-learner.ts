@@ -16,6 +16,7 @@ import { buildSharePath } from '../../workbench/share/stores/share-link.ts'
 import { createWorkspace } from '../../lab/stores/workspace.ts'
 import type { Authoring } from './authoring.ts'
 import { carryOverDraft } from './earlier-copy.ts'
+import { createLiveFigures } from './live-figures.ts'
 import type { PlaygroundPorts } from '../../playground/stores/ports.ts'
 import { createLessonStores } from '../../lesson/stores/create-stores.ts'
 
@@ -105,6 +106,7 @@ export async function openAsLearner(
     workspace,
     autosave,
     tryOut: own.tryOut,
+    drawFigure: createLiveFigures(() => loaded, ports),
     ...packages.stores,
     share: (options) =>
       buildSharePath(toLinkBaseLesson(lesson), run.getState(), own.ui.getState(), ports, options, lesson),

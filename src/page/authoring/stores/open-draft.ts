@@ -1,6 +1,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { prefixPaths } from '../../../authoring/editing/draft.ts'
-import { applyFirstDraw, isSameFocus, placeInView, buildRunFiles } from '../../../authoring/editing/editor-files.ts'
+import {
+  applyFirstDraw,
+  isSameFocus,
+  pickPackageLock,
+  placeInView,
+  buildRunFiles,
+} from '../../../authoring/editing/editor-files.ts'
 import type { Focus } from '../../../authoring/editing/editor-files.ts'
 import { applyEdits, computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
 import { selectPytestFiles } from '../../../contract/folder.ts'
@@ -19,6 +25,7 @@ import { trackAnswers } from './answers.ts'
 import { DRAFT_NOT_FOUND, type Authoring } from './authoring.ts'
 import { createHistory, type History } from './history.ts'
 import type { Library } from './library.ts'
+import { createLiveFigures } from './live-figures.ts'
 import { createMutations } from './mutations.ts'
 import { createProof, type Proof } from './proof.ts'
 import { Prover } from './prover.ts'
@@ -257,6 +264,10 @@ export async function editDraft(
     workspace,
     ...lazyBreaks(workspace, own),
     labFiles: runFiles,
+    drawFigure: createLiveFigures(() => state.getState().reading.loaded, {
+      ...ports,
+      readLab: (read) => ports.readLab({ ...read, ...pickPackageLock(draft()) }),
+    }),
     ...packages.stores,
     project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, runFiles()),
     async share(options = {}) {

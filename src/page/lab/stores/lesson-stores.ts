@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla'
+import type { DrawnFigure } from '../../../contract/figure.ts'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import type { FileContent, Files, LabEvent, LeftOut, Lesson, RunLink } from '../../shared/stores/contract.ts'
@@ -28,6 +29,8 @@ export interface LessonStores {
   tryOut?: TrialRunner
   /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
   experiments?: (() => Promise<ExperimentsStore>) | undefined
+  /** Only in a lesson that no build has seen: runs one of its figures, unless `signal` is aborted before its turn. */
+  drawFigure?(id: string, signal: AbortSignal): Promise<DrawnFigure>
   /** Adds a first check. Only in a project of the learner's own. Resolves to a report on its trial. */
   addCheck?(): Promise<string>
   /** Loaded when first used; the same object from then on. */

@@ -76,6 +76,8 @@ export function watchReplay(
     if (events === log)
       arrive(isSame ? { kind: 'same' } : isThere ? { kind: 'similar' } : { kind: 'differs', found: event })
   }
+  const ofFigure = PANELS.find((id) => id === link.figure)
+  if (ofFigure) ui.getState().showPanel(ofFigure)
   return run.subscribe(look)
 }
 

@@ -30,7 +30,7 @@ export type SidebarView = 'files' | 'search'
 type Comparison = { kind: 'step'; id: string } | { kind: 'change' }
 
 /** A way to the solution: all of it, one step's part, the change that the lab has found, or files that may contain it. */
-export type SolutionUse = 'whole' | 'step' | 'change' | 'version'
+export type SolutionUse = 'whole' | 'step' | 'change' | 'version' | 'figure'
 
 /** A request in the panel Traces: its number there, and the name of its log. */
 interface TracedRequest {

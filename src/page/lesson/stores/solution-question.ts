@@ -17,10 +17,11 @@ export function describeSolutionCost({ cards, progress }: Learner, stores: Lesso
 
 /**
  * [U104] Calls `proceed`, which shows a part of the solution. If that has a cost, it first waits for `confirmSolution`.
- * The whole solution is always asked about, because one key opens it.
+ * The whole solution is always asked about, because one key opens it. So is a figure, which does not look like a
+ * way to the solution.
  */
 export function askAboutSolution(learner: Learner, stores: LessonStores, use: SolutionUse, proceed: () => void): void {
-  if (use !== 'whole' && describeSolutionCost(learner, stores) === '') proceed()
+  if (use !== 'whole' && use !== 'figure' && describeSolutionCost(learner, stores) === '') proceed()
   else stores.ui.setState({ solutionQuestion: { use, proceed } })
 }
 

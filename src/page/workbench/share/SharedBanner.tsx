@@ -2,6 +2,7 @@ import { GitFork } from 'lucide-react'
 import { Suspense, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
+import type { RunLink } from '../../../contract/link.ts'
 import { FOLDER_LINK_ID } from '../../shared/stores/reserved-lesson-ids.ts'
 import { useLesson, useRun, type ReplayStatus, type SharedRunView } from '../../lab/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
@@ -55,7 +56,7 @@ export default function SharedBanner({ shared, about, actions }: Props) {
       <div className={styles.words} role="status">
         {about ?? (
           <>
-            <strong>You are looking at a shared {state.link.project === undefined ? 'run' : 'project'}.</strong>{' '}
+            <strong>You are looking at {subjectOf(state.link)}.</strong>{' '}
             {isWaiting ? 'It has not started yet.' : replayStatusText(state, clockText)}{' '}
             <span className={styles.soft}>
               {isOfFolder ? 'Fork it to keep a copy that you can edit.' : 'Your own work on this lesson is unchanged.'}
@@ -100,6 +101,9 @@ export default function SharedBanner({ shared, about, actions }: Props) {
     </section>
   )
 }
+
+const subjectOf = ({ figure, project }: RunLink): string =>
+  figure ? 'the run of a figure' : `a shared ${project === undefined ? 'run' : 'project'}`
 
 function meaningOf({ kind }: ReplayStatus): Meaning | null {
   if (kind === 'same') return 'healthy'
