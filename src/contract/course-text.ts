@@ -1,4 +1,7 @@
+import type { TextLanguage } from './language.ts'
 import type { ProseSection } from './lesson.ts'
+
+export type { LessonSearchText } from '../lib/search-text.ts'
 
 /** A glossary term of the course, and the lessons that use it. */
 export interface Term {
@@ -6,6 +9,7 @@ export interface Term {
   /** Other forms of the term in the texts. */
   also: string[]
   means: string
+  language?: TextLanguage
 }
 
 export interface GlossaryTerm extends Term {
@@ -31,10 +35,4 @@ export interface Glossary {
 interface PartOpening {
   part: string
   prose: ProseSection[]
-}
-
-/** The text that search covers: each lesson's sections as plain text. */
-export interface LessonSearchText {
-  lesson: string
-  sections: { id: string; title: string; text: string }[]
 }

@@ -3,6 +3,7 @@ import type { Edition } from './edition.ts'
 import type { DrawnFigure } from './figure.ts'
 import type { Files } from './files.ts'
 import type { HelpStep } from './help.ts'
+import type { TextLanguage } from './language.ts'
 import type { Review } from './review.ts'
 import type { SavedFault, SavedRequest } from './saved-actions.ts'
 import type { SittingRules, WrongRepair } from './sitting.ts'
@@ -16,11 +17,13 @@ export type { SavedFault, SavedRequest }
 export interface Lesson {
   /** Folder path under lessons/, e.g. 04-resilience/01-timeouts, whichever part a course puts the lesson in. */
   id: string
-  part: { id: string; title: string; order: number; topics?: string[] }
+  part: { id: string; title: string; order: number; topics?: string[]; language?: TextLanguage }
   order: number
   title: string
   summary: string
   objectives: string[]
+  /** [D72] Of its title and its text, if its course declares one. */
+  language?: TextLanguage
   minutes: number
   /** The edition of its course that added it, as a date (course-editions.ts). Absent if the first had it. */
   added?: string
@@ -126,6 +129,7 @@ export interface ProseSection {
   formerId?: string
   title: string
   html: string
+  language?: TextLanguage
 }
 
 /** What the index needs to show a lesson's card. */
@@ -136,6 +140,7 @@ export type LessonCard = Pick<
   | 'order'
   | 'title'
   | 'summary'
+  | 'language'
   | 'minutes'
   | 'points'
   | 'introduces'

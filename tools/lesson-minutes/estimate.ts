@@ -4,6 +4,7 @@ import type { Lesson } from '../../src/contract/lesson.ts'
 import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { codingSteps } from '../../src/course/diff/coding-steps.ts'
 import { asciiSlug } from '../../src/course/lesson/slug.ts'
+import { countWords } from '../../src/lib/word-patterns.ts'
 
 /** [D41] The formula of docs/learning/COURSE.md. */
 const WORDS_A_MINUTE = 150
@@ -16,7 +17,7 @@ function wordsIn(markdown: string): number {
   const prose = markdown
     .replace(/```.*?```/gs, '')
     .replace(/\]\((<[^>]*>|[^)]*)\)|^ *(when|check|was|request|fault|layout|view|code|before|do):.*/gm, '')
-  return prose.split(/\s+/).filter((word) => /[\p{L}\p{N}_]/u.test(word)).length
+  return countWords(prose)
 }
 
 const workingLines = (text = ''): string[] =>

@@ -6,6 +6,7 @@ import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import type { Source } from './course.ts'
 import { convertText } from './text.ts'
+import { countWords } from '../../lib/word-patterns.ts'
 
 /** The service whose folder contains the lesson's files. */
 const SERVICE = 'site'
@@ -100,7 +101,7 @@ export function lessonFiles(
   const open = [front.focus?.replace(/^\//, '') ?? '', ...Object.keys(start), ...Object.keys(all)].find((name) =>
     Object.hasOwn(all, name),
   )
-  const words = text.split(/\s+/).length
+  const words = countWords(text)
   return {
     'lesson.md': `---\n${stringify({
       title,

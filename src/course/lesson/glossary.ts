@@ -1,7 +1,10 @@
 import * as z from 'zod'
 import type { GlossaryTerm, Term } from '../../contract/course-text.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
+import { ENGLISH } from '../../contract/language.ts'
 import type { ProseSection } from '../../contract/lesson.ts'
+import { languageAttributes } from '../../lib/language-attributes.ts'
+import { foldCase, hasJoinedWords, patternOfText, WORD_CHARACTER } from '../../lib/word-patterns.ts'
 import { createIdMaker } from './slug.ts'
 import { readYaml } from './yaml.ts'
 
@@ -61,41 +64,49 @@ export function explainTerms(
   terms: readonly NamedTerm[],
 ): { prose: ProseSection[]; used: NamedTerm[] } {
   const byForm = new Map(
-    terms.flatMap((term) => [term.term, ...term.also].map((form) => [form.toLowerCase(), term] as const)),
+    terms.flatMap((term) => [term.term, ...term.also].map((form) => [foldCase(form), term] as const)),
   )
-  const forms = [...byForm.keys()]
-    .sort((a, b) => b.length - a.length)
-    .map((form) => form.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`))
   const used = new Set<NamedTerm>()
-  if (forms.length === 0) return { prose: [...prose], used: [] }
-  const pattern = new RegExp(`(?<![\\w-])(?:${forms.join('|')})(?![\\w-])`, 'gi')
+  if (byForm.size === 0) return { prose: [...prose], used: [] }
+  const pattern = patternOfForms([...byForm.keys()])
   const explain = ({ html, ...section }: ProseSection): ProseSection => {
     const here: NamedTerm[] = []
     const explained = inProse(html, (words) =>
       words.replace(pattern, (form: string) => {
-        const term = byForm.get(form.toLowerCase())!
-        if (used.has(term) || isEverydayWord(form, term)) return form
+        const term = byForm.get(foldCase(form))
+        if (term === undefined || used.has(term) || isEverydayWord(form, term)) return form
         used.add(term)
         here.push(term)
         return `<button type="button" class="term" popovertarget="${idOf(term)}">${form}</button>`
       }),
     ).replace(BEFORE_A_MARK, '<span class="kept">$1$3</span>$2')
-    return { ...section, html: explained + here.map(popover).join('') }
+    return { ...section, html: explained + here.map((term) => popover(term, section)).join('') }
   }
   return { prose: prose.map(explain), used: [...used] }
 }
 
+/** [D73] Matches any of the forms as a whole word, the longest first. Some scripts do not show where a word ends. */
+function patternOfForms(forms: string[]): RegExp {
+  const longestFirst = forms.toSorted((a, b) => b.length - a.length)
+  const joined = longestFirst.filter(hasJoinedWords).map(patternOfText)
+  const spaced = longestFirst.filter((form) => !hasJoinedWords(form)).map(patternOfText)
+  const goesOn = `${WORD_CHARACTER}|[_-]`
+  const whole = spaced.length > 0 ? [`(?<!${goesOn})(?:${spaced.join('|')})(?!${goesOn})`] : []
+  return new RegExp([...joined, ...whole].join('|'), 'giu')
+}
+
 /** An acronym counts only in capitals: REST, but not "the rest". */
 const isEverydayWord = (form: string, { term, also }: Term): boolean =>
-  ![term, ...also].some((one) => (/^[A-Z]{2,}s?$/.test(one) ? one === form : one.toLowerCase() === form.toLowerCase()))
+  ![term, ...also].some((one) => (/^[A-Z]{2,}s?$/.test(one) ? one === form : foldCase(one) === foldCase(form)))
 
 /** A term with the punctuation after it. A browser may break the line after any button, even before a comma. */
-const BEFORE_A_MARK = /(<button type="button" class="term"[^>]*>[^<]*<\/button>)(<\/(?:em|strong)>)?([.,;:!?)]+)/g
+const BEFORE_A_MARK =
+  /(<button type="button" class="term"[^>]*>[^<]*<\/button>)(<\/(?:em|strong)>)?([.,;:!?)،؛؟、。，；：！？）]+)/g
 
 const idOf = ({ id }: NamedTerm): string => `term-${id}`
 
-const popover = (term: NamedTerm): string =>
-  `<div popover id="${idOf(term)}" class="explained"><strong>${escaped(term.term)}</strong> ${escaped(term.means)}</div>`
+const popover = (term: NamedTerm, around: Pick<ProseSection, 'language'>): string =>
+  `<div popover id="${idOf(term)}" class="explained"${languageAttributes(term.language ?? (around.language && ENGLISH))}><strong>${escaped(term.term)}</strong> ${escaped(term.means)}</div>`
 
 const escaped = (words: string): string =>
   words.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')

@@ -21,6 +21,7 @@ import { listFolderEntries, listSubfolders, isFile, isFolder } from './lesson-fo
 import { loadMarkdownExtras } from './markdown-extras.ts'
 import { withoutBody } from './frontmatter.ts'
 import { applyGuardSetting } from './guards.ts'
+import { inLanguage } from './language.ts'
 import { lessonsOfPart } from './lesson-order.ts'
 import type { LessonTargets } from './links.ts'
 import { earlierMilestones } from './milestones.ts'
@@ -109,11 +110,12 @@ export async function loadLessonAt(
   })
   const ofSplit: SourceProblem[] = []
   const movedCheck = await findMovedCheck(loaded.lesson, files, place, course, (other) => read(other, []), ofSplit)
-  const { title: name, reports, help, guards = isBuiltIn } = course.settings
+  const { title: name, reports, help, language, guards = isBuiltIn } = course.settings
   const about = {
     ...(name === undefined ? {} : { course: name }),
     ...(reports === undefined ? {} : { reports }),
     ...(help && { help }),
+    ...(language && !isBuiltIn && { language }),
   }
   const ofCourse = (problem: SourceProblem): SourceProblem => ({
     ...problem,
@@ -208,21 +210,21 @@ async function readPart(
   const fatal: SourceProblem[] = []
   const own = module === null ? {} : await readModule(id, module, pathFrom(folder, module), fatal)
   const topics = lacksBuiltInLessons(course, id) ? undefined : own.topics
-  const part = { id, title: place.title ?? own.title ?? id, order, ...(topics && { topics }) }
+  const hasBuiltInModule = course.isListed && module?.startsWith(BUILT_IN_LESSONS + sep) === true
+  const { language } = course.settings
+  const isOwnTitle = place.title !== undefined || !hasBuiltInModule
+  const title = place.title ?? own.title ?? id
+  const part = { id, title, order, ...(topics && { topics }), ...(isOwnTitle && language && { language }) }
   const written = place.opening
     ? { ...place.opening, file: pathFrom(folder, join(course.folder, 'course.yaml')) }
     : own.opening
   const problems = [...fatal]
   if (written === undefined) return { part, problems, fatal }
-  const isBuiltIn = !place.opening && course.isListed && module!.startsWith(BUILT_IN_LESSONS + sep)
+  const isBuiltIn = !place.opening && hasBuiltInModule
   const { text, file, line } = written
   const targets = { ...collectLinkTargets(course, id, isBuiltIn), unlinked }
-  return {
-    part,
-    problems,
-    fatal,
-    opening: await readOpening(text, { title: part.title, file, line, targets, problems }),
-  }
+  const opening = await readOpening(text, { title, file, line, targets, problems })
+  return { part, problems, fatal, opening: inLanguage(opening, isBuiltIn ? undefined : language) }
 }
 
 /** [U41] Whether a course has shortened a built-in part, whose topics would then promise too much. */

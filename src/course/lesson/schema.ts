@@ -4,6 +4,7 @@ import { AUDIENCES } from '../../contract/lesson.ts'
 import { faultScopeSchema, faultSpecSchema } from '../../contract/faults.ts'
 import { ADVANCED_CONTROLS, LAYOUTS } from '../../contract/workbench.ts'
 import { parseHex, toHex } from './colour.ts'
+import { readLanguageTag } from './language-tag.ts'
 import { reportAddress } from './report-address.ts'
 
 /**
@@ -366,6 +367,18 @@ export const courseSchema = z.strictObject({
     ),
   title: text.optional().describe('The course\'s name, such as "Distributed systems, autumn term"'),
   summary: text.optional().describe('What the course is about, in one or two sentences for its first page'),
+  language: z
+    .string()
+    .transform((given, context) => {
+      const language = readLanguageTag(given)
+      if (language === null)
+        context.issues.push({ code: 'custom', message: 'this is not a language tag', input: given })
+      return language ?? z.NEVER
+    })
+    .optional()
+    .describe(
+      'The language of your own lessons, titles and glossary, as a tag such as de, pt-BR or ar. By default English',
+    ),
   colour: z
     .string()
     .transform((given, context) => {

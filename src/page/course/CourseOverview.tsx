@@ -15,13 +15,13 @@ export function CourseOverview({ parts }: { parts: readonly CoursePart[] }) {
   const { path } = usePath()
   return (
     <ol className={styles.parts} aria-label="The course at a glance">
-      {parts.map(({ id, order, title, topics, cards }) => (
+      {parts.map(({ id, order, title, topics, cards, language }) => (
         <li key={id}>
           <Link href={`/part/${id}`}>
-            <span>{order}</span> {title}
+            <span>{order}</span> <bdi {...language}>{title}</bdi>
           </Link>
           <p>
-            {(topics ?? cards.slice(0, TITLES).map((card) => card.title)).join(' · ')}
+            <bdi {...language}>{(topics ?? cards.slice(0, TITLES).map((card) => card.title)).join(' · ')}</bdi>
             {topics === undefined && cards.length > TITLES && ` · and ${cards.length - TITLES} more`}
           </p>
           <LessonBar cards={onPath(path, cards)} />

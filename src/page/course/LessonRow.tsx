@@ -25,9 +25,11 @@ export function LessonRow({ card }: { card: LessonCard }) {
         </span>
         <span className={styles.text}>
           <span className={styles.lessonTitle}>
-            {card.title} {aside && <small className={styles.further}>{aside}</small>}
+            <span {...card.language}>{card.title}</span> {aside && <small className={styles.further}>{aside}</small>}
           </span>
-          <span className={styles.summary}>{card.summary || summaries[card.id]}</span>
+          <span className={styles.summary}>
+            <span {...card.language}>{card.summary || summaries[card.id]}</span>
+          </span>
           {mark?.note}
         </span>
         <span className={styles.facts}>

@@ -3,13 +3,7 @@ import type { LessonCard } from '../shared/stores/contract.ts'
 import type { PathName } from '../shared/stores/settings.ts'
 import { hasOwnRecord, isOnPath } from './path-name.ts'
 
-export interface CoursePart {
-  id: string
-  title: string
-  order: number
-  topics?: string[]
-  cards: LessonCard[]
-}
+export type CoursePart = LessonCard['part'] & { cards: LessonCard[] }
 
 export function groupByPart(cards: readonly LessonCard[]): CoursePart[] {
   const parts = new Map<string, CoursePart>()

@@ -8,6 +8,8 @@ export type MenuEntry =
   | {
       id: string
       title: string
+      /** Of the title, if that is not the page's. */
+      language?: { lang: string; dir: string }
       icon?: ReactNode
       keys?: string | undefined
       danger?: boolean
@@ -63,7 +65,7 @@ export function MenuList({
             >
               {entry.icon}
               <span className={styles.title}>
-                {entry.title}
+                <span {...entry.language}>{entry.title}</span>
                 {entry.current === true && <span className="visually-hidden"> (you are here)</span>}
               </span>
               {entry.keys !== undefined && <Kbd keys={entry.keys} />}

@@ -74,7 +74,7 @@ export function Footer({ isGradual }: Props) {
 /** About the height of a lesson's row, in px. */
 const ROW = 72
 
-function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
+function Part({ part: { id, order, title, cards, language } }: { part: CoursePart }) {
   const standing = summariseProgress(
     onPath(usePath().path, cards),
     useProgress((progress) => progress.byLesson),
@@ -88,7 +88,9 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
       <div className={styles.head}>
         <h2 id={`part-${id}`} className={styles.partTitle}>
           <span className={styles.number}>{order}</span>
-          <Link href={`/part/${id}`}>{title}</Link>
+          <Link href={`/part/${id}`} {...language}>
+            {title}
+          </Link>
         </h2>
         <p className={styles.standing}>{standingText(standing)}</p>
         <TestOut part={id} className={styles.standing} />

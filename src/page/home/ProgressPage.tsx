@@ -121,7 +121,9 @@ function NextStep() {
   const place = placeText(cards, next.id, name)
   return (
     <section className={styles.next} aria-labelledby="next">
-      <h2 id="next">Next: {next.title}</h2>
+      <h2 id="next">
+        Next: <span {...next.language}>{next.title}</span>
+      </h2>
       <p>
         {hasOwnRecord(name) ? place : `Part ${next.part.order}, ${place.toLowerCase()}`} · {next.minutes} min
       </p>
@@ -137,7 +139,7 @@ function NextStep() {
   )
 }
 
-function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
+function Part({ part: { id, order, title, cards, language } }: { part: CoursePart }) {
   const byLesson = useProgress((progress) => progress.byLesson)
   const { path, name } = usePath()
   const own = onPath(path, cards)
@@ -146,7 +148,10 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
   return (
     <li className={styles.part}>
       <h2>
-        <span>{order}</span> <Link href={`/part/${id}`}>{title}</Link>
+        <span>{order}</span>{' '}
+        <Link href={`/part/${id}`} {...language}>
+          {title}
+        </Link>
       </h2>
       <LessonBar cards={own} />
       <p>

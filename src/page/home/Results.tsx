@@ -19,7 +19,9 @@ export function Results({ cards }: { cards: readonly LessonCard[] }) {
     <ul className={styles.results}>
       {cards.map((card) => (
         <li key={card.id}>
-          <Link href={`/lesson/${card.id}`}>{card.title}</Link>{' '}
+          <Link href={`/lesson/${card.id}`} {...card.language}>
+            {card.title}
+          </Link>{' '}
           <span data-passed={isComplete(byLesson[card.id])}>
             {resultText(card, byLesson[card.id], isUnfinished(unfinished, card.id))}
           </span>

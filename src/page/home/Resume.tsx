@@ -32,7 +32,7 @@ export function Resume() {
   )
 }
 
-function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
+function Lesson({ card: { id, title, part, minutes, language } }: { card: LessonCard }) {
   const { cards, loadLesson } = useAppStores()
   const name = usePathName()
   const progress = useProgress(({ byLesson }) => byLesson[id])
@@ -41,14 +41,18 @@ function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
   return (
     <section className={styles.resume} aria-labelledby="resume">
       <h2 id="resume">{isBegun ? 'Where you stopped' : 'Your next lesson'}</h2>
-      <p className={styles.figure}>{title}</p>
+      <p className={styles.figure}>
+        <span {...language}>{title}</span>
+      </p>
       <p>
         {!hasOwnRecord(name) && `Part ${part.order} · `}
         {placeText(cards, id, name)} · {minutes} min
       </p>
       <p className={styles.step}>
         {lesson &&
-          ((isBegun && stepText(lesson.steps ?? [], listDoneSteps(lesson, progress?.steps))) || lesson.summary)}
+          ((isBegun && stepText(lesson.steps ?? [], listDoneSteps(lesson, progress?.steps))) || (
+            <span {...language}>{lesson.summary}</span>
+          ))}
       </p>
       <Link href={`/lesson/${id}`} className={cta.link}>
         Continue

@@ -45,7 +45,7 @@ export function Welcome() {
             <div className={styles.start}>
               <StartButton first={first} />
               <span>
-                {first.title}
+                <span {...first.language}>{first.title}</span>
                 <small>The first lesson takes {first.minutes} min</small>
               </span>
             </div>

@@ -33,13 +33,13 @@ function Terms({ terms }: { terms: GlossaryTerm[] }) {
     <dl className={styles.terms}>
       {terms
         .toSorted((a, b) => a.term.localeCompare(b.term))
-        .map(({ id, formerId, term, means, lessons }) => (
+        .map(({ id, formerId, term, means, lessons, language }) => (
           <div key={term} className={styles.term}>
-            <dt id={id} data-former-id={formerId} tabIndex={-1}>
+            <dt id={id} data-former-id={formerId} tabIndex={-1} {...language}>
               {term}
             </dt>
             <dd>
-              {means}
+              <div {...language}>{means}</div>
               {lessons.length > 0 && (
                 <p className={styles.uses}>
                   Lessons:{' '}
@@ -48,7 +48,9 @@ function Terms({ terms }: { terms: GlossaryTerm[] }) {
                     .map((card, i) => (
                       <span key={card.id}>
                         {i > 0 && ', '}
-                        <Link href={`/lesson/${card.id}`}>{card.title}</Link>
+                        <Link href={`/lesson/${card.id}`} {...card.language}>
+                          {card.title}
+                        </Link>
                       </span>
                     ))}
                 </p>

@@ -40,6 +40,6 @@ const Way = ({ word, card }: { word: string; card: LessonCard }) => (
     <small>
       {word}, {card.minutes} min
     </small>
-    {card.title}
+    <span {...card.language}>{card.title}</span>
   </Link>
 )

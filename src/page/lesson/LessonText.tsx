@@ -18,7 +18,7 @@ export function LessonText({ lesson, children, ...article }: { lesson: Lesson } 
   return (
     <article className={styles.prose} tabIndex={-1} aria-label="Lesson text" data-print="" {...article}>
       {children}
-      <OpeningHeading title={lesson.title} />
+      <OpeningHeading title={lesson.title} language={lesson.language} />
       <div dangerouslySetInnerHTML={{ __html: html }} />
       <Suspense>{lesson.figures && <Figures lesson={lesson} />}</Suspense>
     </article>

@@ -18,22 +18,22 @@ function hideUnlessWhole(part: HTMLElement): () => void {
 }
 
 export function LessonTitle({
-  lesson: { id, part, title },
+  lesson: { id, part, title, language },
   children,
 }: {
-  lesson: Pick<Lesson, 'id' | 'part' | 'title'>
+  lesson: Pick<Lesson, 'id' | 'part' | 'title' | 'language'>
   children?: ReactNode
 }) {
   const place = placeText(useAppStores().cards, id, usePathName())
   return (
     <div className={styles.crumbs}>
-      <span key={title} ref={hideUnlessWhole} className={styles.part} title={part.title}>
+      <span key={title} ref={hideUnlessWhole} className={styles.part} title={part.title} {...part.language}>
         {part.order > 0 ? `${part.order} ${part.title}` : part.title}
       </span>
       <span className={styles.slash} aria-hidden="true">
         /
       </span>
-      <h1 className={styles.title} title={title}>
+      <h1 className={styles.title} title={title} {...language}>
         {title}
       </h1>
       {place !== '' && <span className={styles.place}>{place}</span>}

@@ -19,9 +19,10 @@ export function Outline({ isTight }: { isTight: boolean }) {
     // Wait until the menu has returned the focus to its button.
     requestAnimationFrame(() => goToHeading(id))
   }
-  const entries = prose.map(({ id, title, html }) => ({
+  const entries = prose.map(({ id, title, html, language }) => ({
     id,
     title,
+    language,
     icon: stateOf(listSectionSteps(html), done),
     current: id === here,
     onSelect: show(id),

@@ -35,7 +35,7 @@ export function PartPage({ part: id }: { part: string }) {
       <CourseHeader />
       <main className={`page-column ${styles.main}`}>
         <p className={styles.kind}>Part {part.order}</p>
-        <h1>{part.title}</h1>
+        <h1 {...part.language}>{part.title}</h1>
         {opening !== undefined && (
           <div className={`${prose.prose} ${styles.opening}`}>
             <Sections sections={opening.prose} untitled={part.title} />
@@ -46,7 +46,9 @@ export function PartPage({ part: id }: { part: string }) {
             {!next ? 'What you have learned' : standing.points === 0 ? 'Start' : 'Continue'}
             <ArrowRight aria-hidden="true" />
           </Link>
-          <span>{next?.title ?? 'You have passed every lesson of this part that is on your path.'}</span>
+          <span {...next?.language}>
+            {next?.title ?? 'You have passed every lesson of this part that is on your path.'}
+          </span>
         </p>
         <h2>{standingText(standing)}</h2>
         <TestOut part={id} />

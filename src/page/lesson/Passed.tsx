@@ -33,7 +33,7 @@ function Reminder() {
 }
 
 function Card({ onClose }: { onClose(): void }) {
-  const { id, objectives } = useLesson()
+  const { id, objectives, language } = useLesson()
   const results = useChecks((checks) => checks.results)
   const shown = summariseChecks(results).filter(({ hidden }) => !hidden)
   return (
@@ -42,7 +42,7 @@ function Card({ onClose }: { onClose(): void }) {
         <X />
       </IconButton>
       <h2 id="passed">You can now</h2>
-      <ul>
+      <ul {...language}>
         {objectives.map((objective) => (
           <li key={objective}>
             <Check aria-hidden="true" />
@@ -88,7 +88,7 @@ function Onward({ id }: { id: string }) {
       <div className={styles.onward}>
         <p>
           {next.note !== '' && <small>{next.note}</small>}
-          <b>{next.title}</b>
+          <b {...next.language}>{next.title}</b>
         </p>
         <Kbd keys="Ctrl+Enter" />
         <Button variant="primary" onPress={() => command('go-on')}>

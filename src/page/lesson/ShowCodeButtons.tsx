@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom'
 import { useLesson, useUi } from '../lab/index.ts'
 import { layoutOfStep, useLayout } from '../workbench/layout-mode.ts'
 import styles from './ShowCodeButtons.module.css'
+import { ENGLISH } from '../../contract/language.ts'
 
 /** [U25] While the code is hidden, each exercise that is about writing has a button that shows it. */
 export default function ShowCodeButtons({ text }: { text: RefObject<HTMLElement | null> }) {
@@ -16,7 +17,7 @@ export default function ShowCodeButtons({ text }: { text: RefObject<HTMLElement 
   }, [text, lesson])
   if (!isWatching) return null
   const button = (
-    <button type="button" className={styles.button} onClick={() => showSheet('code')}>
+    <button type="button" className={styles.button} lang={ENGLISH.lang} onClick={() => showSheet('code')}>
       Show the code
     </button>
   )

@@ -8,6 +8,7 @@ import { listStages, type Stage } from './stages.ts'
 import { useDoneSteps } from './use-done-steps.ts'
 import { useExercises } from './use-exercises.ts'
 import styles from './StageEnds.module.css'
+import { ENGLISH } from '../../contract/language.ts'
 
 /** [U86] Below the last check of each finished stage, says what works now and what comes next. */
 export function StageEnds({ text }: { text: RefObject<HTMLElement | null> }) {
@@ -34,7 +35,7 @@ function StageEnd({ stage: { title, achievements, next }, isDone }: { stage: Sta
   }, [isDone])
   if (!isDone) return null
   return (
-    <div ref={card} className={styles.card} role="note" aria-label={`Finished: ${title}`}>
+    <div ref={card} className={styles.card} {...ENGLISH} role="note" aria-label={`Finished: ${title}`}>
       <b>Stage complete{achievements.length > 0 && '. This now works:'}</b>
       {achievements.map((achievement) => (
         <p key={achievement}>

@@ -51,7 +51,9 @@ function Current({ step, number, count }: { step: LessonStep; number: number; co
         <button type="button" onClick={() => showExercise(stores, step.id)}>
           Step {number} of {count}
         </button>{' '}
-        <span className={styles.title}>{title}</span>
+        <span className={styles.title} {...stores.lesson.language}>
+          {title}
+        </span>
       </p>
       {offersCheck && (
         <Button size="sm" isDisabled={isRunning} onPress={() => checkStep(stores, step.id, names)}>

@@ -12,6 +12,7 @@ import { checkStep } from './check-step.ts'
 import { useDoneSteps } from './use-done-steps.ts'
 import { useExercises } from './use-exercises.ts'
 import styles from './StepButtons.module.css'
+import { ENGLISH } from '../../contract/language.ts'
 
 /** [U70] Gives each coding step of the text its own Check and Solution. */
 export function StepButtons({ text }: { text: RefObject<HTMLElement | null> }) {
@@ -33,7 +34,7 @@ function Buttons({ step }: { step: CodingStep }) {
   const hasChecks = names !== null && names.length > 0
   if (!hasChecks && !hasSolution) return null
   return (
-    <div className={styles.buttons} role="group" aria-label={`Step: ${title}`}>
+    <div className={styles.buttons} {...ENGLISH} role="group" aria-label={`Step: ${title}`}>
       {hasChecks && (
         <Button
           size="sm"

@@ -2,6 +2,7 @@ import { escapeMarkup } from '../../grading/result-formats.ts'
 import { deriveUuidUrn } from '../../node/uuid.ts'
 import { launchPage } from './lesson-redirect-page.ts'
 import type { Entry, Outline, OutlineLesson, OutlinePart } from './outline.ts'
+import { ENGLISH } from '../../contract/language.ts'
 
 /**
  * Returns the cmi5.xml of a cmi5 package, with an assignable unit (AU) for each lesson. Source:
@@ -31,7 +32,7 @@ const unitOf = (
       <url>${launchPage(lesson.name)}</url>
     </au>`
 
-const textsOf = ({ title, summary }: Entry): string =>
-  `<title>${inEnglish(title)}</title><description>${inEnglish(summary)}</description>`
-/** The same language that the page declares. */
-const inEnglish = (text: string): string => `<langstring lang="en">${escapeMarkup(text)}</langstring>`
+function textsOf({ title, summary, language = ENGLISH }: Entry): string {
+  const inLanguage = (text: string): string => `<langstring lang="${language.lang}">${escapeMarkup(text)}</langstring>`
+  return `<title>${inLanguage(title)}</title><description>${inLanguage(summary)}</description>`
+}

@@ -1,11 +1,13 @@
 import { escapeHtml } from '../../lib/escape-html.ts'
 import { buildPaletteCss } from '../../course/lesson/palette.ts'
+import type { TextLanguage } from '../../contract/language.ts'
 
 /** A course's name, summary and colour. */
 export interface CourseBranding {
   title?: string
   summary?: string
   colour?: string
+  language?: TextLanguage
 }
 
 /**

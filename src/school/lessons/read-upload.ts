@@ -90,10 +90,11 @@ async function parsed(
   // A corrected typo must change neither the grading, nor a title that course.yaml has given.
   const text = corrects && getFileText((await filesOf(folder.id)) ?? {}, 'lesson.md')
   const written = text ? readFrontmatter(text, 'lesson.md', []).data?.title : undefined
+  const language = isBuiltIn ? undefined : course.settings.language
   const asInCourse = ({ lesson, ...rest }: LoadedLesson): LoadedLesson => {
     const title = (lesson.title === written && original?.title) || lesson.title
     const machinesDiffer = lesson.machinesDiffer ?? corrects?.machinesDiffer ?? true
-    const placed = { ...rest, lesson: { ...lesson, title, machinesDiffer } }
+    const placed = { ...rest, lesson: { ...lesson, title, machinesDiffer, ...(language && { language }) } }
     return corrects ? applyGuardSetting(corrects.hasGuards, placed) : placed
   }
   return { ...loaded, ...asInCourse(loaded), ...(loaded.variants && { variants: loaded.variants.map(asInCourse) }) }

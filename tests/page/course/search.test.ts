@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findClosest, findInTexts, correctSpelling } from '../../../src/page/course/search/search-lesson-text.ts'
+import { findClosest, findInTexts, correctSpelling } from '../../../src/lib/search-text.ts'
 
 const texts = [
   {

@@ -17,7 +17,8 @@ import { ExplanationCard } from './ExplanationCard.tsx'
 import { findExplanation } from './explanations/find.ts'
 import { findTerms, useCourseText } from './use-course-text.ts'
 import { rankCommands } from './rank-commands.ts'
-import { findInTexts, correctSpelling } from './search-lesson-text.ts'
+import { findInTexts, correctSpelling, isLongEnough } from '../../../lib/search-text.ts'
+import type { TextLanguage } from '../../../contract/language.ts'
 import type { Command } from '../../shared/command.ts'
 import { takeTyping } from '../../shared/early-input.ts'
 import { MANUAL_SEARCH } from '../../../lib/manual.ts'
@@ -52,7 +53,7 @@ export function CommandPalette({
 }
 
 /** A command, or a place in the course's texts. */
-type Entry = Pick<Command, 'id' | 'title' | 'keys' | 'run'> & { group: string; note?: string }
+type Entry = Pick<Command, 'id' | 'title' | 'keys' | 'run'> & { group: string; note?: string; language?: TextLanguage }
 
 function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): void }) {
   const [input, setInput] = useState('')
@@ -107,10 +108,10 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
             renderEmptyState={() => !explanation && <p className={styles.none}>No results</p>}
             onAction={choose}
           >
-            {({ id, title, group, note, keys }) => (
+            {({ id, title, group, note, keys, language }) => (
               <MenuItem id={id} textValue={`${title} ${group}`} className={styles.item!}>
                 <span className={styles.group}>{group}</span>
-                <span className={styles.title}>
+                <span className={styles.title} {...language}>
                   {title}
                   {note !== undefined && <small className={styles.note}>{note}</small>}
                 </span>
@@ -130,10 +131,11 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
  */
 function useFound(input: string, orSimilar: boolean): Entry[] {
   const [, navigate] = useLocation()
-  const { cards, terms, texts } = useCourseText(input.trim().length >= 3)
+  const { cards, terms, texts } = useCourseText(isLongEnough(input))
   const lessonOf = (id: string) => cards.find((card) => card.id === id)?.title ?? ''
   const find = (typed: string): Entry[] => [
-    ...findTerms(terms, typed).map(({ id, term, means }): Entry => ({
+    ...findTerms(terms, typed).map(({ id, term, means, language }): Entry => ({
+      language,
       id: `term:${id}`,
       title: term,
       note: means,
@@ -144,6 +146,7 @@ function useFound(input: string, orSimilar: boolean): Entry[] {
       id: `text:${lesson}/${section}`,
       title: title === lessonOf(lesson) ? title : `${lessonOf(lesson)}: ${title}`,
       note: snippet,
+      language: cards.find((card) => card.id === lesson)?.language,
       group: 'Text',
       run: () => navigate(`/lesson/${lesson}/${section}`),
     })),

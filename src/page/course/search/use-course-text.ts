@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { GlossaryTerm, LessonSearchText } from '../../shared/stores/contract.ts'
 import { useAppStores } from '../../shared/hooks.tsx'
+import { isLongEnough } from '../../../lib/search-text.ts'
+import { foldCase } from '../../../lib/word-patterns.ts'
 
 interface Loaded {
   terms: readonly GlossaryTerm[]
@@ -30,7 +32,7 @@ export function useCourseText(isWanted: boolean): Loaded & Pick<ReturnType<typeo
 }
 
 export function findTerms(terms: readonly GlossaryTerm[], typed: string): GlossaryTerm[] {
-  const wanted = typed.trim().toLowerCase()
-  if (wanted.length < 3) return []
-  return terms.filter(({ term, also }) => [term, ...also].some((form) => form.toLowerCase().startsWith(wanted)))
+  const wanted = foldCase(typed.trim())
+  if (!isLongEnough(wanted)) return []
+  return terms.filter(({ term, also }) => [term, ...also].some((form) => foldCase(form).startsWith(wanted)))
 }

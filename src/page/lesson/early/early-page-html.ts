@@ -1,4 +1,5 @@
 import { escapeHtml } from '../../../lib/escape-html.ts'
+import { languageAttributes } from '../../../lib/language-attributes.ts'
 import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
 import type { Settings } from '../../shared/stores/settings.ts'
 import brand from '../../shared/Brand.module.css'
@@ -29,7 +30,7 @@ export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settin
   const text = `
 <div class="${pane.scroll}" tabindex="-1" data-scrolls${isFolded ? ' hidden' : ''}>
   <article class="${prose.prose}" tabindex="-1" aria-label="Lesson text" data-print>
-    <h2 class="visually-hidden" tabindex="-1">${escapeHtml(lesson.title)}</h2>
+    <h2 class="visually-hidden" tabindex="-1"${languageAttributes(lesson.language)}>${escapeHtml(lesson.title)}</h2>
     <div>${textHtml(lesson)}</div>
   </article>
 </div>`
@@ -51,12 +52,12 @@ const brandHtml = (name: string, isCompact: boolean): string => `
   <span class="${brand.name}${isCompact ? ' visually-hidden' : ''}">${name}</span>
 </a>`
 
-function titleHtml({ part, title }: Lesson, place: string): string {
+function titleHtml({ part, title, language }: Lesson, place: string): string {
   return `
 <div class="${header.crumbs}">
-  <span class="${header.part}">${part.order > 0 ? `${part.order} ` : ''}${escapeHtml(part.title)}</span>
+  <span class="${header.part}"${languageAttributes(part.language)}>${part.order > 0 ? `${part.order} ` : ''}${escapeHtml(part.title)}</span>
   <span class="${header.slash}" aria-hidden="true">/</span>
-  <h1 class="${header.title}" title="${escapeHtml(title)}">${escapeHtml(title)}</h1>
+  <h1 class="${header.title}" title="${escapeHtml(title)}"${languageAttributes(language)}>${escapeHtml(title)}</h1>
   ${place && `<span class="${header.place}">${place}</span>`}
 </div>`
 }

@@ -21,8 +21,9 @@ export function MissedQuestion({
   const [isRight, setRight] = useState<boolean | null>(null)
   // The same element on every render, so that opened answers stay open.
   const load = useCallback(async () => {
-    const html = extractQuestionHtml(await loadLesson(item.lessonId), item.name) ?? ''
-    return <Sections sections={[{ id: 'question', title: '', html }]} untitled="" />
+    const asking = await loadLesson(item.lessonId)
+    const html = extractQuestionHtml(asking, item.name) ?? ''
+    return <Sections sections={[{ id: 'question', title: '', html, language: asking.language }]} untitled="" />
   }, [item, loadLesson])
   const onClick = ({ target }: MouseEvent) => {
     const answer = (target as Element).closest('.choice > summary')?.parentElement

@@ -1,5 +1,11 @@
-import { findClosestName } from '../../../lib/closest-name.ts'
-import type { LessonSearchText } from '../../shared/stores/contract.ts'
+import { findClosestName } from './closest-name.ts'
+import { foldCase, hasJoinedWords, patternOfText, WORD_CHARACTER } from './word-patterns.ts'
+
+/** The text that search covers: each lesson's sections as plain text. */
+export interface LessonSearchText {
+  lesson: string
+  sections: { id: string; title: string; text: string }[]
+}
 
 /** A section that contains all words of a search. */
 interface Hit {
@@ -64,18 +70,23 @@ export function findClosest(texts: readonly LessonSearchText[], typed: string, m
     .map(({ lesson, id, title, text, matched }) => ({ lesson, section: id, title, snippet: snippetOf(text, matched) }))
 }
 
-const splitWords = (typed: string): string[] => typed.toLowerCase().match(/\S+/g) ?? []
+const splitWords = (typed: string): string[] => foldCase(typed.normalize()).match(/\S+/g) ?? []
 
-/** Fewer than three letters match too much, unless they are a name such as k6 or S3. */
-export const isLongEnough = (typed: string): boolean => /^(?:...|\p{L}\d)/u.test(splitWords(typed).join(''))
+/** Fewer than three letters match too much, unless they are a name such as k6 or S3, or in a script such as Chinese. */
+export const isLongEnough = (typed: string): boolean =>
+  hasJoinedWords(typed) || /^(?:...|\p{L}\d)/u.test(splitWords(typed).join(''))
 
 /** Returns a pattern for each typed word, which matches the start of a word. */
 function toPatterns(typed: string): RegExp[] {
   if (!isLongEnough(typed)) return []
-  return splitWords(typed).map(
-    (word) => new RegExp(`(?<![\\p{L}\\p{N}])${word.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)}`, 'iu'),
-  )
+  return splitWords(typed).map((word) => {
+    const mayBeInside = hasJoinedWords(word) || HAS_PREFIXES.test(word)
+    return new RegExp(`${mayBeInside ? '' : `(?<!${WORD_CHARACTER})`}${patternOfText(word)}`, 'iu')
+  })
 }
+
+/** [D73] These scripts write articles and prepositions as part of the next word. */
+const HAS_PREFIXES = /[\p{sc=Arabic}\p{sc=Hebrew}]/u
 
 /** Replaces each typed word that no text contains by the most similar word; returns '' if a word resembles none. */
 export function correctSpelling(texts: readonly LessonSearchText[], typed: string): string {
@@ -96,7 +107,7 @@ const MIN_FUZZY_WORD_LENGTH = 5
 const wordsOf = (texts: readonly LessonSearchText[]): string[] => [
   ...new Set(
     texts.flatMap(({ sections }) =>
-      sections.flatMap(({ title, text }) => `${title} ${text}`.toLowerCase().match(/[\p{L}\p{N}]{3,}/gu) ?? []),
+      sections.flatMap(({ title, text }) => foldCase(`${title} ${text}`).match(/[\p{L}\p{M}\p{N}]{3,}/gu) ?? []),
     ),
   ),
 ]
@@ -104,7 +115,13 @@ const wordsOf = (texts: readonly LessonSearchText[]): string[] => [
 function snippetOf(text: string, starts: readonly RegExp[]): string {
   const at = Math.min(...starts.map((start) => start.exec(text)?.index ?? Infinity))
   const from = Number.isFinite(at) ? Math.max(0, at - AROUND) : 0
-  const begin = from === 0 ? 0 : text.indexOf(' ', from) + 1
-  const end = text.indexOf(' ', begin + 3 * AROUND)
-  return `${begin === 0 ? '' : '… '}${text.slice(begin, end < 0 ? undefined : end)}${end < 0 ? '' : ' …'}`
+  const begin = from === 0 ? 0 : nextBreak(text, from)
+  const end = nextBreak(text, begin + 3 * AROUND)
+  return `${begin === 0 ? '' : '… '}${text.slice(begin, end).trim()}${end >= text.length ? '' : ' …'}`
+}
+
+/** The place after the next space, or `from` itself if no space is near. */
+function nextBreak(text: string, from: number): number {
+  const space = `${text} `.indexOf(' ', from)
+  return space < 0 || space - from >= AROUND ? from : space + 1
 }
