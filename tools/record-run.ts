@@ -1,5 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { listRecordedCalls } from '../src/authoring/demonstration.ts'
+import { BUILT_IN_DEMONSTRATION as LESSON } from '../src/contract/course-front.ts'
 import type { TimedCommand, WorldCommand } from '../src/contract/commands.ts'
 import type { LabEvent } from '../src/contract/events.ts'
 import { SECOND } from '../src/lib/time.ts'
@@ -13,7 +15,6 @@ import { ROOT } from '../src/node/system/paths.ts'
  * and fails; then the solution replaces it, and copes. The code and the faults are real. The file has the outcome of
  * each call, and the times between which the link was cut.
  */
-const LESSON = '04-resilience/01-timeouts'
 const FILE = path.join(ROOT, 'src/page/course/recorded-run.json')
 const SEED = 7
 const EVERY = 2 * SECOND
@@ -58,12 +59,7 @@ run.pace({ mode: 'finish' })
 await ended.promise
 runtime.dispose()
 
-const calls = events.flatMap((event) => {
-  if (event.kind === 'net.refused') return [{ t: event.t, to: event.to, status: 0 }]
-  if (event.kind !== 'http.response') return []
-  // The page prints the responses that the visitor would have got.
-  return [{ t: event.t, to: event.to, status: event.status, ...(event.from === 'client' && { body: event.body.text }) }]
-})
+const calls = listRecordedCalls(events, 'orders')
 const cut = events.filter(({ kind }) => kind === 'fault.arm' || kind === 'fault.clear').map(({ t }) => t)
 fs.writeFileSync(FILE, `${JSON.stringify({ cut, calls })}\n`)
 console.log(`${calls.length} calls in ${path.relative(ROOT, FILE)}`)

@@ -111,6 +111,9 @@ export const newLessonFiles = (title: string, description = TO_WRITE): Record<st
 export const courseText = (title: string): string => `title: ${JSON.stringify(title)}
 # summary: What the course is about, in a sentence.
 # colour: "#8b1a1a"
+# language: de
+# logo: logo.svg
+# demonstration: {lesson: 01-hello, request: Say hello}
 # A check that the starter already passes can cost points, but earns none.
 guards: true
 `

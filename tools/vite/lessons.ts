@@ -7,6 +7,7 @@ import type { SourceProblem } from '../../src/contract/lab.ts'
 import { isForClass } from '../../src/contract/lesson.ts'
 import type { SiteVersions } from '../../src/contract/sitting.ts'
 import type { Course } from '../../src/course/lesson/course.ts'
+import { describeFront } from '../../src/course/lesson/course-front.ts'
 import type { CourseText } from '../../src/course/lesson/course-text.ts'
 import { servedFiles } from '../../src/publish/site/served-files.ts'
 import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
@@ -42,6 +43,8 @@ export interface LessonsApi {
   loaded(): Promise<LessonOnDisk[]>
   hasSolutions(): Promise<boolean>
 }
+
+const ONLY_IN_A_BUILD = 'This page has neither `logo` nor `demonstration` of course.yaml. Use `npx faultline build .`.'
 
 /** `root`: the folder that contains lessons/ and sandbox-templates/. */
 export function lessons(root = ROOT): Plugin {
@@ -106,6 +109,8 @@ export function lessons(root = ROOT): Plugin {
           for (const [fileName, source] of await forAuthors()) this.emitFile({ type: 'asset', fileName, source })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
         if (!(await hasSolutions())) this.warn(FOR_CLASS)
+        const { logo, demonstration } = await about()
+        if (logo ?? demonstration) this.warn(ONLY_IN_A_BUILD)
         return indexModule(all, await about(), await versionsOf(root))
       }
       const found = all.find((one) => one.lesson.id === id.slice(LESSON.length + 1))
@@ -161,11 +166,8 @@ const versionsOf = async (root: string): Promise<SiteVersions> =>
 const describe = (folder: string, problem: SourceProblem): string =>
   `  ${path.posix.join('lessons', folder, problem.file)}:${problem.line}: ${problem.key === '' ? '' : `${problem.key}: `}${problem.message}. ${problem.help}`
 
-function indexModule(
-  all: LessonOnDisk[],
-  { summary = '', audience }: Course['settings'],
-  versions: SiteVersions,
-): string {
+function indexModule(all: LessonOnDisk[], settings: Course['settings'], versions: SiteVersions): string {
+  const { summary = '', audience } = settings
   const chunks = all.map(({ lesson }) => `() => import(${JSON.stringify(LESSON + lesson.id)})`)
   const worlds = all
     .map(({ lesson, folder }) => [lesson.id, path.resolve(folder, 'world.ts')] as const)
@@ -173,6 +175,7 @@ function indexModule(
   return `
 export const summary = ${JSON.stringify(summary)}
 export const audience = ${JSON.stringify(audience)}
+export const front = ${JSON.stringify(describeFront(settings, all))}
 export const versions = ${JSON.stringify(versions)}
 export const puzzles = ${JSON.stringify(puzzleOfferOf(all))}
 export const worlds = {${worlds.map(([id, file]) => `${JSON.stringify(id)}: () => import(${JSON.stringify(file)})`).join(', ')}}

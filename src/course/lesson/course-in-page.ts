@@ -1,3 +1,4 @@
+import type { CourseFront } from '../../contract/course-front.ts'
 import type { Audience, LessonCard } from '../../contract/lesson.ts'
 import type { PuzzleOffer } from '../../contract/review.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
@@ -15,6 +16,7 @@ export interface CourseInPage {
   title: string
   summary: string
   audience?: Audience | undefined
+  front?: CourseFront
   cards: LessonCard[]
   /** Addresses by lesson id. */
   lessons: Record<string, string>

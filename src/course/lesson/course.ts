@@ -31,6 +31,8 @@ export interface Course extends CorePath {
   skills: CourseSkills
   available: AvailableContent
   editionOf: EditionLookup
+  /** Finds a key in course.yaml. */
+  lineOf(this: void, ...path: (string | number)[]): number
   /** Everything that is wrong in course.yaml. Their paths are relative to `folder`. */
   problems: SourceProblem[]
   /** Those of the problems that also prevent grading. */
@@ -83,7 +85,7 @@ export function readCourse(courseDir: string): Course {
     },
   }
   const isListed = data ? data.parts !== undefined : /^["']?parts["']?\s*:/m.test(text)
-  const course = { folder, settings, isListed, available, editionOf }
+  const course = { folder, settings, isListed, available, editionOf, lineOf }
   const misnamed: SourceProblem[] = []
   const pathsOf = (lessons: CourseLesson[]) => {
     const reader = createNameReader(lessons, lineOf, misnamed)

@@ -354,6 +354,20 @@ const shortCourseSchema = z.strictObject({
   tasks: z.array(text).min(1, 'the list is empty').optional().describe('The tasks that its final drill may draw'),
 })
 
+const demonstrationSchema = z.strictObject({
+  lesson: text.describe('The lesson to record, such as 01-hello'),
+  request: text.describe(
+    'The name of one of its saved requests, which is sent to the starter and then to the solution',
+  ),
+  fault: text.optional().describe('The name of one of its saved faults, which both have to face'),
+  captions: z
+    .array(text)
+    .optional()
+    .describe(
+      'A sentence for each chapter: starter and solution, or with a fault: starter, fault, solution and cleared',
+    ),
+})
+
 const editionNumber = z.int().min(1, 'editions are numbered from 1')
 
 export const courseSchema = z.strictObject({
@@ -388,6 +402,14 @@ export const courseSchema = z.strictObject({
     })
     .optional()
     .describe('The colour of links and buttons, in quotes: "#8b1a1a". Each theme uses the nearest readable shade'),
+  logo: z
+    .string()
+    .regex(/^[^/\\]+\.(svg|png|webp)$/i, 'this is not the name of an SVG, PNG or WebP file beside course.yaml')
+    .optional()
+    .describe('A square image beside course.yaml, such as logo.svg, for the header, the tab and the installed app'),
+  demonstration: demonstrationSchema
+    .optional()
+    .describe('What the first page plays: {lesson, request, fault, captions}. Each build records it'),
   audience: z
     .enum(AUDIENCES)
     .optional()

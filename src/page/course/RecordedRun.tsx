@@ -1,42 +1,48 @@
 import { Pause, Play } from 'lucide-react'
-import { Fragment, useRef, useState } from 'react'
+import { Fragment, memo, useRef, useState } from 'react'
 import { Link } from 'wouter'
+import type { Demonstration, RecordedCall } from '../../contract/course-front.ts'
 import { SECOND } from '../../lib/time.ts'
 import { useAppStores } from '../shared/hooks.tsx'
 import { clockText } from '../../views/reducers/units.ts'
 import { IconButton } from '../design/Button.tsx'
 import { Mark } from '../design/Mark.tsx'
 import { useMediaQuery } from '../shared/use-media-query.ts'
-import { hasFailed, responses, type RecordedCall } from './recorded-calls.ts'
+import { hasFailed, listResponses } from './recorded-calls.ts'
 import { RecordedMap } from './RecordedMap.tsx'
-import { chapters, end, lesson, speed } from './recorded-story.ts'
 import styles from './RecordedRun.module.css'
 import { useClock } from './use-clock.ts'
+
+/** Virtual seconds per second of playback. */
+const SPEED = 3
 
 const meaningOf = (call: RecordedCall) => (hasFailed(call) ? 'failed' : 'healthy')
 
 /** They never change, so they are not rendered again as the clock moves. */
-const MARKS = (
-  <div className={styles.marks} aria-hidden="true">
-    {responses.map((response) => (
-      <span key={response.t} style={{ left: `${(100 * response.t) / end}%` }}>
-        <Mark meaning={meaningOf(response)} />
-      </span>
-    ))}
-  </div>
-)
+const Marks = memo(function Marks({ run }: { run: Demonstration }) {
+  return (
+    <div className={styles.marks} aria-hidden="true">
+      {listResponses(run).map((response) => (
+        <span key={response.t} style={{ left: `${(100 * response.t) / run.end}%` }}>
+          <Mark meaning={meaningOf(response)} />
+        </span>
+      ))}
+    </div>
+  )
+})
 
 /**
- * A short recorded run that shows what the course is about: a service loses a dependency and fails, then is fixed and
- * copes. [K1] Its handle goes to any moment, like that of a lab's time bar.
+ * A short recorded run that shows what the course is about. [K1] Its handle goes
+ * to any moment, like that of a lab's time bar.
  */
-export function RecordedRun() {
+export function RecordedRun({ run }: { run: Demonstration }) {
+  const { lesson, chapters, end } = run
   const isHere = useAppStores().cards.some(({ id }) => id === lesson)
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)')
   const [isWanted, setWanted] = useState<boolean | null>(null)
   const isPlaying = isWanted ?? !isStill
   const box = useRef<HTMLElement>(null)
-  const [now, moveTo] = useClock(box, isPlaying, { end, speed, start: isStill ? chapters[1]!.shows : 0 })
+  const [now, moveTo] = useClock(box, isPlaying, { end, speed: SPEED, start: isStill ? chapters[1]!.shows : 0 })
   const at = chapters.findLastIndex(({ from }) => from <= now)
   const chapter = chapters[at]!
   return (
@@ -47,9 +53,9 @@ export function RecordedRun() {
         </span>
         {isHere && <Link href={`/lesson/${lesson}`}>Open this lab</Link>}
       </p>
-      <RecordedMap now={now} isPlaying={isPlaying} />
-      <Response now={now} />
-      {MARKS}
+      <RecordedMap run={run} now={now} isPlaying={isPlaying} />
+      <Response run={run} now={now} />
+      <Marks run={run} />
       <div className={styles.play}>
         <IconButton
           label={isPlaying ? 'Pause the recorded run' : 'Play the recorded run'}
@@ -87,15 +93,15 @@ export function RecordedRun() {
           </li>
         ))}
       </ol>
-      <p className={styles.said} aria-live={isPlaying ? 'off' : 'polite'}>
+      <p className={styles.said} aria-live={isPlaying ? 'off' : 'polite'} {...chapter.language}>
         {chapter.said}
       </p>
     </section>
   )
 }
 
-function Response({ now }: { now: number }) {
-  const latest = responses.findLast(({ t }) => t <= now)
+function Response({ run, now }: { run: Demonstration; now: number }) {
+  const latest = listResponses(run).findLast(({ t }) => t <= now)
   return (
     <p className={styles.response}>
       <span className={styles.clock}>{clockText(now)}</span>
@@ -103,7 +109,7 @@ function Response({ now }: { now: number }) {
         <span>No response yet</span>
       ) : (
         <samp>
-          <b data-meaning={meaningOf(latest)}>{latest.status}</b> {withBreaks(latest.body ?? '')}
+          <b data-meaning={meaningOf(latest)}>{latest.status || 'No response:'}</b> {withBreaks(latest.body ?? '')}
         </samp>
       )}
     </p>

@@ -8,7 +8,7 @@ import { PATH_TITLES } from './paths.ts'
 export type PartOrPath = CoursePart & { path?: PathName }
 
 /** [D27] [D31] The paths of this course that have their own record. */
-export const listPathsAsParts = (all: readonly LessonCard[]): Required<Omit<PartOrPath, 'topics'>>[] =>
+export const listPathsAsParts = (all: readonly LessonCard[]): Required<Omit<PartOrPath, 'topics' | 'language'>>[] =>
   (Object.entries(RECORD_IDS) as [PathName, string][]).flatMap(([path, id]) => {
     const cards = sortLessonCards(all).filter((card) => isOnPath(card, path))
     return cards.length === 0 ? [] : { id, title: PATH_TITLES[path], order: 0, cards, path }

@@ -1,18 +1,7 @@
-/** The story in recorded-run.json with its times (ns of virtual time), as recorded by tools/record-run.ts. */
-export const lesson = '04-resilience/01-timeouts'
-export const end = 58e9
-/** Virtual seconds per second of playback. */
-export const speed = 3
+import { BUILT_IN_DEMONSTRATION, type Chapter, type Demonstration } from '../../contract/course-front.ts'
+import recorded from './recorded-run.json'
 
-interface Chapter {
-  title: string
-  said: string
-  from: number
-  /** The most telling moment, shown to people who prefer reduced motion. */
-  shows: number
-}
-
-export const chapters: readonly Chapter[] = [
+const chapters: Chapter[] = [
   {
     title: 'Healthy',
     said: 'When you look up an order, the orders service asks payments whether it is paid.',
@@ -33,3 +22,14 @@ export const chapters: readonly Chapter[] = [
   },
   { title: 'Recovered', said: 'The link is restored, and orders asks payments again.', from: 46e9, shows: 57.5e9 },
 ]
+
+/** The story in recorded-run.json with its times (ns of virtual time), as recorded by tools/record-run.ts. */
+export const BUILT_IN_RUN: Demonstration = {
+  lesson: BUILT_IN_DEMONSTRATION,
+  services: ['orders', 'payments'],
+  areReady: true,
+  fault: { to: 'payments', word: 'cut', from: recorded.cut[0]!, until: recorded.cut[1]! },
+  chapters,
+  calls: recorded.calls,
+  end: 58e9,
+}

@@ -1,3 +1,4 @@
+import { Check } from 'lucide-react'
 import { Link } from 'wouter'
 import { useAppStores } from '../shared/hooks.tsx'
 import { useSchoolSlots } from '../shared/school-slots.ts'
@@ -5,27 +6,34 @@ import { lengthText } from '../course/next-lesson.ts'
 import { hasOwnRecord, PATH_WORDS } from '../course/path-name.ts'
 import { listPaths } from '../course/paths.ts'
 import { RecordedRun } from '../course/RecordedRun.tsx'
+import { BUILT_IN_RUN } from '../course/recorded-story.ts'
 import { StartButton } from '../course/StartButton.tsx'
 import { useNextLesson } from '../course/use-path.ts'
 import styles from './Welcome.module.css'
 
 /** The top of the first page, for a visitor who has not begun. */
 export function Welcome() {
-  const { title, summary, host, school } = useAppStores()
+  const { title: given, summary, front, host, school } = useAppStores()
+  const { own, language, demonstration = own ? undefined : BUILT_IN_RUN } = front
+  const title = own?.name ?? given
+  const place = host === null ? 'in this tab' : 'on this computer'
   const first = useNextLesson()
   const { agenda, nextStep } = useSchoolSlots()
   return (
     <div className={styles.hero}>
       <div>
-        <h1 className={styles.title}>{title === '' ? <>Learn microservices by breaking&nbsp;them</> : title}</h1>
-        <p className={styles.lede}>
+        <h1 className={styles.title} {...(title && language)}>
+          {title === '' ? <>Learn microservices by breaking&nbsp;them</> : title}
+        </h1>
+        <p className={styles.lede} {...(summary && language)}>
           {summary !== '' ? (
             summary
+          ) : own ? (
+            `Each lesson runs real Python services ${place}, and checks the code that you write.`
           ) : (
             <>
-              Build real FastAPI services and run them as a small cluster{' '}
-              {host === null ? 'in this tab' : 'on this computer'}. Cut the network between them, and prove that they
-              recover.
+              Build real FastAPI services and run them as a small cluster {place}. Cut the network between them, and
+              prove that they recover.
             </>
           )}
         </p>
@@ -51,8 +59,26 @@ export function Welcome() {
             </div>
           ))}
       </div>
-      {agenda ?? <RecordedRun />}
+      {agenda ?? (demonstration ? <RecordedRun run={demonstration} /> : <Aims />)}
     </div>
+  )
+}
+
+/** [D75] Stands where a course has no demonstration. */
+function Aims() {
+  const { own, language } = useAppStores().front
+  return (
+    <section className={styles.aims} aria-labelledby="aims">
+      <h2 id="aims">You will be able to</h2>
+      <ul {...language}>
+        {own?.aims.map((aim) => (
+          <li key={aim}>
+            <Check aria-hidden="true" />
+            {aim}
+          </li>
+        ))}
+      </ul>
+    </section>
   )
 }
 

@@ -88,7 +88,7 @@ function Onward({ id }: { id: string }) {
       <div className={styles.onward}>
         <p>
           {next.note !== '' && <small>{next.note}</small>}
-          <b {...next.language}>{next.title}</b>
+          <b dir="auto">{next.title}</b>
         </p>
         <Kbd keys="Ctrl+Enter" />
         <Button variant="primary" onPress={() => command('go-on')}>

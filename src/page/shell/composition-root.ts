@@ -2,6 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import {
   audience,
   cards as ofSite,
+  front,
   loadLesson as inSite,
   puzzles,
   summary,
@@ -245,7 +246,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     newId,
   }
   const stores: ComposedStores = createStores(
-    { title, summary, audience, cards, loadLesson: loadOwn, loadGlossary, loadTexts },
+    { title, summary, audience, front, cards, loadLesson: loadOwn, loadGlossary, loadTexts },
     ports,
   )
   stores.lacksRoom = local.isWaiting

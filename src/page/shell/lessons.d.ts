@@ -9,6 +9,7 @@ declare module 'virtual:lessons' {
   /** Describes the course in a sentence; '' if it has no description. */
   export const summary: string
   export const audience: import('../../contract/lesson.ts').Audience | undefined
+  export const front: import('../../contract/course-front.ts').CourseFront | undefined
   export const versions: import('../../contract/sitting.ts').SiteVersions | undefined
   export const puzzles: import('../../contract/review.ts').PuzzleOffer | undefined
   export const cards: LessonCard[]

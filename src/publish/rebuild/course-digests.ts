@@ -17,7 +17,7 @@ export interface CourseDigests {
 }
 
 /** Other files outside the lessons are never opened. A school's data may be among them, and would lose its lock. */
-const OF_COURSE = /\.(yaml|jsonl?)$/
+const OF_COURSE = /\.(yaml|jsonl?|svg|png|webp)$/i
 const ARCHIVES = /^[\\/]editions[\\/]|[\\/]editions\.jsonl$/
 
 /** `folder`: the course's lessons/. */

@@ -6,6 +6,7 @@ import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { OFFLINE_NEEDS } from '../../contract/offline.ts'
 import { readCourse } from '../../course/lesson/course.ts'
+import { describeFront } from '../../course/lesson/course-front.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
 import { servedFiles } from './served-files.ts'
 import { withoutPool, withoutSolution } from '../../course/lesson/hide-solutions.ts'
@@ -26,6 +27,7 @@ import { authoringFiles } from './authoring-files.ts'
 import type { CourseBranding } from './branding.ts'
 import { noteOnEditions, noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
 import { figureFiles } from './figure-files.ts'
+import { readLogo } from './logo.ts'
 import { packageFiles } from './package-files.ts'
 import { worldScript } from './world-script.ts'
 
@@ -101,10 +103,22 @@ export async function siteCourse(
   for (const problem of figures.problems) warnOnce(problem)
   files.set(OFFLINE_NEEDS, JSON.stringify(packages.needs))
 
+  const ofFront: SourceProblem[] = []
+  const logo = readLogo(read, ofFront)
+  if (logo) files.set(logo.icon.src, logo.bytes)
+  const front = describeFront(course, whole)
+  // A preview has no first page to speak of, and a course with problems gets no site.
+  if (course.demonstration && !some && whole.length === all.length) {
+    const { makeDemonstration } = await import('./demonstration.ts')
+    front.demonstration = await makeDemonstration(read, course.demonstration, whole, ofFront)
+  }
+  const look = { ...course, ownName: front.own?.name, icon: logo?.icon }
+
   const inPage = {
     title: course.title ?? '',
     summary: course.summary ?? '',
     audience: course.audience,
+    front,
     cards: whole.map((one) => toLessonCard((dealsExams ? withoutPool(one) : one).lesson)),
     lessons,
     worlds,
@@ -117,10 +131,10 @@ export async function siteCourse(
   }
   const versions = await siteVersions(root)
   // An author's view as a learner is reloaded when this changes, which an edit of a mutant must not cause.
-  const version = sha256(JSON.stringify([inPage, course, some ? null : versions])).slice(0, 12)
+  const version = sha256(JSON.stringify([inPage, look, some ? null : versions])).slice(0, 12)
   return {
     id: course.id,
-    look: course,
+    look,
     lessons: whole.map(({ lesson }) => lesson),
     files,
     inPage: { version, versions, ...inPage },
@@ -133,7 +147,7 @@ export async function siteCourse(
     problems: dedupeProblems([
       ...prefixProblemPaths(folder, read.problems),
       ...all.flatMap((one) => prefixProblemPaths(one.folder, one.problems)),
-      ...prefixProblemPaths(folder, text.problems),
+      ...prefixProblemPaths(folder, [...text.problems, ...ofFront]),
     ]),
   }
 }

@@ -75,13 +75,16 @@ function withPlatform(page: string, platform?: { kind: string; course: string; o
 export const readPlatformCourse = (page: string): string | undefined =>
   /<meta name="learning-platform"[^>]* data-course="([^"]+)"/.exec(page)?.[1]
 
-function manifest(text: string, { title, summary }: CourseBranding): string {
-  const name = title === undefined ? {} : { name: title, short_name: title }
-  return JSON.stringify(
-    { ...(JSON.parse(text) as object), ...name, ...(summary === undefined ? {} : { description: summary }) },
-    null,
-    2,
-  )
+function manifest(
+  text: string,
+  { language, icon, ownName, title = ownName, summary = ownName }: CourseBranding,
+): string {
+  const own = {
+    ...(title !== undefined && { name: title, short_name: title, ...language }),
+    ...(summary !== undefined && { description: summary }),
+    ...(icon && { icons: [icon] }),
+  }
+  return JSON.stringify({ ...(JSON.parse(text) as object), ...own }, null, 2)
 }
 
 /**

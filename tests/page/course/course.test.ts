@@ -11,8 +11,8 @@ import {
 import { groupByPart, findLessonPosition, placeText } from '../../../src/page/course/lesson-position.ts'
 import { finishedWith } from '../../../src/page/shared/stores/progress/progress.ts'
 import type { PathName } from '../../../src/page/shared/stores/settings.ts'
-import { isCutAt, responses } from '../../../src/page/course/recorded-calls.ts'
-import { chapters, end } from '../../../src/page/course/recorded-story.ts'
+import { listResponses, nameFaultAt } from '../../../src/page/course/recorded-calls.ts'
+import { BUILT_IN_RUN } from '../../../src/page/course/recorded-story.ts'
 import { resultText } from '../../../src/page/course/result-text.ts'
 import { navigationCommands } from '../../../src/page/course/search/course-commands.ts'
 import { readIncidents, recordIncident } from '../../../src/page/sittings/stores/incident-history.ts'
@@ -137,6 +137,7 @@ it('a part says what it holds, and once there is a point how far the learner is'
 })
 
 it('[K1] the recorded run tells what its chapters say: requests fail only while the link is cut and the service not yet fixed', () => {
+  const [{ chapters, end }, responses] = [BUILT_IN_RUN, listResponses(BUILT_IN_RUN)]
   const statuses = (from: number, to: number) => [
     ...new Set(responses.filter(({ t }) => t >= from && t < to).map(({ status }) => status)),
   ]
@@ -146,7 +147,12 @@ it('[K1] the recorded run tells what its chapters say: requests fail only while 
     [500],
     [200],
   ])
-  expect(chapters.map(({ shows }) => isCutAt(shows))).toEqual([false, true, true, false])
+  expect(chapters.map(({ shows }) => nameFaultAt(BUILT_IN_RUN, 'payments', shows) === 'cut')).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ])
   expect(recovered!.from).toBeLessThan(end)
 })
 

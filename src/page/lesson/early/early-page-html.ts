@@ -46,7 +46,7 @@ export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settin
 
 const brandHtml = (name: string, isCompact: boolean): string => `
 <a href="#/" class="${brand.brand}" aria-label="${name}, course index">
-  <svg width="20" height="20" viewBox="0 0 20 20" fill="none" stroke="currentColor" aria-hidden="true">
+  <svg width="20" height="20" viewBox="0 0 20 20" fill="none" stroke="currentColor" aria-hidden="true" data-logo>
     <path class="${brand.line}" d="${MARK.line}" /><path class="${brand.fault}" d="${MARK.fault}" />
   </svg>
   <span class="${brand.name}${isCompact ? ' visually-hidden' : ''}">${name}</span>

@@ -1,3 +1,4 @@
+import type { CourseFront } from '../../../contract/course-front.ts'
 import type { StoreApi } from 'zustand/vanilla'
 import type { LessonCard, RunLink, Lesson, Glossary, LessonSearchText } from './contract.ts'
 import type { SchoolClient } from './school/client.ts'
@@ -13,6 +14,7 @@ export interface AppStores {
   title: string
   /** Describes the course in a sentence; '' if it has no description. */
   summary: string
+  front: CourseFront
   /** The course is meant for a class, not for self-study. */
   isForClass: boolean
   cards: readonly LessonCard[]
@@ -45,6 +47,7 @@ export interface AppStores {
 export interface Course {
   title?: string
   summary?: string
+  front?: CourseFront | undefined
   /** As in course.yaml. By default, a course with a title of its own is for a class. */
   audience?: Audience | undefined
   cards: readonly LessonCard[]

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../contract/lesson.ts'
 import { course, load, loadDefault } from './read.ts'
 
 /** Stands in for `virtual:lessons` in a page that was built without a course. */
-export const { title, summary, audience, cards, versions, puzzles } = course
+export const { title, summary, audience, front, cards, versions, puzzles } = course
 
 export async function loadLesson(id: string): Promise<Lesson> {
   const file = Object.hasOwn(course.lessons, id) ? course.lessons[id] : undefined

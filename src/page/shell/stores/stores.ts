@@ -70,6 +70,7 @@ export function createStores(course: Course, ports: StorePorts): PageStores {
   const app: PageStores = {
     title: course.title ?? '',
     summary: course.summary ?? '',
+    front: course.front ?? {},
     isForClass: isForClass(course),
     // [D26] A school or a learning platform grades every lesson, so nobody tests out there.
     cards: ports.school || ports.platform ? course.cards.map(({ testsOut: _testsOut, ...card }) => card) : course.cards,

@@ -38,6 +38,7 @@ const fakes: Plugin = {
     return `const all = ${JSON.stringify(lessons)}
       export const title = ''
       export const summary = ''
+      export const front = undefined
       export const versions = undefined
       export const worlds = {}
       export const cards = all
