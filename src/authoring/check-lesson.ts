@@ -13,6 +13,7 @@ import { fixMutant } from './fix-mutant.ts'
 import { checkGuards, starterNote } from './guards.ts'
 import { judgeVariant, type ServiceLogLookup } from './judge-variant.ts'
 import { noCache, type Cache } from './cache-port.ts'
+import { findPlaceholders } from './placeholders.ts'
 import { getCheckName } from './results.ts'
 import { logKey, runChecks, type RunChecks } from './run-checks.ts'
 import type { VariantReport } from './variant-report.ts'
@@ -106,12 +107,15 @@ export async function checkLesson(
     whole && !lesson.guards && !lesson.sitting ? report.variants.find(({ kind }) => kind === 'starter') : undefined
   const notes = starter?.ok && starter.points > 0 ? [starterNote(starter)] : []
   notes.push(...report.variants.flatMap(({ results }) => [...describeOverBudget(results), ...describeTraffic(results)]))
-  return {
-    ...report,
-    ok,
-    notes,
-    wants: ok && whole ? missingBeforeMerge(options.fix ? await host.load() : loaded) : [],
-  }
+  if (!whole) return { ...report, ok, notes }
+  const wants = ok ? missingBeforeMerge(options.fix ? await host.load() : loaded) : []
+  return { ...report, ok, notes, wants: [...(await listPlaceholders(host)), ...wants] }
+}
+
+async function listPlaceholders(host: LessonHost): Promise<string[]> {
+  const file = host.pathOf('lesson.md')
+  const found = findPlaceholders(file, await host.read(file))
+  return found.map(({ line, sentence }) => `your own words in place of “${sentence}” (${file}:${line})`)
 }
 
 function seedsFor(

@@ -1,4 +1,5 @@
 import { asciiSlug } from '../course/lesson/slug.ts'
+import { PLACEHOLDERS } from './placeholders.ts'
 
 /**
  * The files of a new lesson. It passes `faultline check` as it stands: one endpoint is missing, and one check asks for
@@ -43,10 +44,6 @@ def test_says_hello(lab):
 
 type Description = Record<'summary' | 'objective', string>
 
-export const TO_WRITE: Description = {
-  summary: 'Say in one sentence what the learner builds.',
-  objective: 'Say what the learner can do afterwards',
-}
 /** A new course can be built at once, so its first lesson has no placeholder. */
 export const OF_EXAMPLE: Description = {
   summary: 'Add an endpoint that greets the world.',
@@ -98,7 +95,7 @@ Press **Check**. It tries more than you did.
 `
 
 /** Returns the files of the lesson's folder. */
-export const newLessonFiles = (title: string, description = TO_WRITE): Record<string, string> => ({
+export const newLessonFiles = (title: string, description: Description = PLACEHOLDERS): Record<string, string> => ({
   'lesson.md': lessonText(title, description),
   'start/orders/main.py': HEALTH,
   'solution/orders/main.py': hello('{"hello": "world"}'),
@@ -109,7 +106,7 @@ export const newLessonFiles = (title: string, description = TO_WRITE): Record<st
 
 /** Returns the text of lessons/course.yaml. */
 export const courseText = (title: string): string => `title: ${JSON.stringify(title)}
-# summary: What the course is about, in a sentence.
+# summary: ${PLACEHOLDERS.courseSummary}
 # colour: "#8b1a1a"
 # language: de
 # logo: logo.svg

@@ -1,13 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { UsageError } from '../contract/usage-error.ts'
-import { lessonsFolder } from '../course/lesson/course.ts'
+import { formatProblem, UsageError } from '../contract/usage-error.ts'
+import { lessonsFolder, readCourse } from '../course/lesson/course.ts'
 import { renameWithRetry } from '../course/lesson/rename-with-retry.ts'
 import { escapeControlChars } from '../lib/terminal-text.ts'
 import { indexSetting } from '../node/packages/index-setting.ts'
 import { loadLessonsCached } from '../publish/rebuild/cached-lessons.ts'
 import { SiteUpdate } from '../publish/rebuild/site-update.ts'
 import { replaceFolder } from '../node/system/files.ts'
+import { findCoursePlaceholders } from '../publish/site/placeholders.ts'
 
 /**
  * [SC50] Builds the site that a school serves into its data folder, unless it is there already. Returns its folder.
@@ -36,7 +37,9 @@ export async function buildSchoolSite(
   const loaded = await loadLessonsCached(root)
   const course = await update.read(() => siteCourse(root, { loaded, solutions, dealsExams: true, drawsFigures: true }))
   if (course.problems.length > 0) throw new UsageError('the course has problems:', course.problems)
-  sayAll(course.notes)
+  // A school that has published a placeholder must still start.
+  const notes = [...course.notes, ...findCoursePlaceholders(readCourse(root)).map(formatProblem)]
+  sayAll(notes)
   function install(folder: string, kept: ReadonlySet<string>): void {
     for (const name of kept) {
       fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
@@ -48,7 +51,7 @@ export async function buildSchoolSite(
     { ...course, inPage: { ...course.inPage, audience: 'class' } },
     options,
     install,
-    () => course.notes,
+    () => notes,
   )
   return out
 }

@@ -24,6 +24,7 @@ import {
   works,
   writeLesson,
 } from './write-lesson.ts'
+import { withOwnWords } from '../authoring/own-words.ts'
 
 test.describe.configure({ timeout: 900_000 })
 test.use({ viewport: LAPTOP })
@@ -267,6 +268,21 @@ test('[AU4] a draft opens behind a placeholder, and no message is in the authorâ
   const [message, tool] = [await notices.boundingBox(), await button(page, 'Add from the lab').boundingBox()]
   expect(message!.y).toBeGreaterThan(tool!.y + tool!.height)
   await shot(page, 'message')
+})
+
+test('[D77] a lesson with placeholders can be downloaded, but not shared', async ({ page }) => {
+  await openExample(page)
+  await button(table(page), 'Pause checking').click()
+  await button(page, 'Publish').click()
+  const dialog = page.getByRole('dialog', { name: 'Publish' })
+  await expect(dialog.getByRole('listitem')).toHaveText([/^lesson\.md:3 Say in one/, /^lesson\.md:5 Say what/])
+  await expect(button(dialog, 'Download the folder')).toBeVisible()
+  await expect(dialog.getByRole('heading', { name: 'Share it with learners' })).toHaveCount(0)
+  await shot(page, 'placeholders')
+  await page.keyboard.press('Escape')
+  await change(page, 'lesson.md', withOwnWords)
+  await button(page, 'Publish').click()
+  await expect(dialog.getByLabel('Link', { exact: true })).toBeVisible()
 })
 
 test('[AU6] the table runs withheld checks as grading does: in a class, and under a public fileâ€™s name', async ({

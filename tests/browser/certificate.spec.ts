@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { newLessonFiles } from '../../src/authoring/skeleton.ts'
+import { newLessonFiles, OF_EXAMPLE } from '../../src/authoring/skeleton.ts'
 import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { withFingerprint, type Evidence, type Work } from '../../src/course/certify/self-study/evidence.ts'
 import { readCertificate, writeCertificate } from '../../src/course/certify/self-study/file.ts'
@@ -16,7 +16,7 @@ import { expect, test, type Page } from './test.ts'
 test.describe.configure({ timeout: 400_000 })
 test.use({ viewport: LAPTOP })
 
-const HELLO = newLessonFiles('Say hello')
+const HELLO = newLessonFiles('Say hello', OF_EXAMPLE)
 const NAME = 'Learner <b>One</b>'
 const under = (place: string, files: object): Record<string, string> =>
   Object.fromEntries(Object.entries(files).map(([name, text]) => [`lessons/01-part/${place}/${name}`, text as string]))

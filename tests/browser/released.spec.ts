@@ -3,10 +3,11 @@ import path from 'node:path'
 import type { BrowserContext } from '@playwright/test'
 import { serve } from '../../src/publish/site/serve.ts'
 import type { Project } from '../../src/page/playground/stores/types.ts'
-import { faultline, folder } from '../cli/faultline.ts'
+import { folder } from '../cli/faultline.ts'
 import { released, releasedJson } from '../surface/released/files.ts'
 import { code, editorReady, LAPTOP, openLesson, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
+import { buildReleased } from './released.ts'
 
 /** Opens what the page of release 0.1.0 wrote: see tests/surface/released/README.md. */
 test.describe.configure({ timeout: 300_000 })
@@ -111,8 +112,7 @@ test('certificates of self-study are confirmed by grading them again, from a fil
 }) => {
   await using running = new AsyncDisposableStack()
   const course = running.adopt(folder(releasedJson('course.json')), (made) => made.remove())
-  const built = await faultline(course.dir, 'build', '--local')
-  expect(built.code, built.stderr).toBe(0)
+  await buildReleased(course.dir)
   const site = running.adopt(await serve({ root: path.join(course.dir, 'site'), port: 0 }), (one) => one.close())
 
   async function expectConfirmed(points: string): Promise<void> {

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext } from '@playwright/test'
 import { serve } from '../../src/publish/site/serve.ts'
+import { withOwnWords } from '../authoring/own-words.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { released, releasedJson } from '../surface/released/files.ts'
 import { expect, test, type Page } from './test.ts'
@@ -20,6 +21,18 @@ export interface Backup extends Record<'lessons' | 'versions', { lessonId: strin
   sittings: { record: object; draft?: Draft }[]
 }
 
+/** The released courses have placeholders, so this first takes the changelog's steps for those. */
+export async function buildReleased(dir: string): Promise<void> {
+  const run = async (...args: string[]): Promise<void> => {
+    const { code, stderr } = await faultline(dir, ...args)
+    expect(code, stderr).toBe(0)
+  }
+  await run('archive')
+  for (const name of fs.globSync('lessons/*/*/lesson.md', { cwd: dir }))
+    fs.writeFileSync(path.join(dir, name), withOwnWords(fs.readFileSync(path.join(dir, name), 'utf8')))
+  await run('build', '--local')
+}
+
 /** Builds and serves a released course for the tests around the call. Returns a function that gives its address. */
 export function useSite(file: string): () => string {
   const running = new AsyncDisposableStack()
@@ -27,8 +40,7 @@ export function useSite(file: string): () => string {
   test.beforeAll(async () => {
     test.setTimeout(300_000)
     const course = running.adopt(folder(releasedJson(file)), (made) => made.remove())
-    const built = await faultline(course.dir, 'build', '--local')
-    expect(built.code, built.stderr).toBe(0)
+    await buildReleased(course.dir)
     site = running.adopt(await serve({ root: path.join(course.dir, 'site'), port: 0 }), (one) => one.close()).url
   })
   test.afterAll(() => running.disposeAsync())

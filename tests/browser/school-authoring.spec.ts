@@ -4,6 +4,7 @@ import { asUser, join, newDevice, startSchool, type RunningSchool } from './scho
 import { review } from './school-review.ts'
 import { expect, test, type Page } from './test.ts'
 import { button, change, textInEditor, works } from './write-lesson.ts'
+import { withOwnWords } from '../authoring/own-words.ts'
 
 test.describe.configure({ timeout: 1_200_000 })
 const PROOF = { timeout: 240_000 }
@@ -47,7 +48,7 @@ test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corr
   await instructor.getByRole('link', { name: 'Write a lesson' }).click()
   await button(instructor, 'Start with a small example').click()
   await editorReady(instructor)
-  await change(instructor, 'lesson.md', (text) => text.replace(/title: .*/, `title: ${TITLE}`).replace('[1, 2]', '[1]'))
+  await change(instructor, 'lesson.md', (text) => withOwnWords(text).replace(/title: .*/, `title: ${TITLE}`).replace('[1, 2]', '[1]'))
   await expect(instructor.getByRole('heading', { level: 1 })).toHaveText(TITLE)
   await works(instructor)
   await publish(instructor, 1)

@@ -1,5 +1,6 @@
 import { codeArea, editorReady, openFile, openPanel, replaceFile, servicesReady, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
+import { withOwnWords } from '../authoring/own-words.ts'
 
 /** A new instructor's steps in the editor for lessons. */
 
@@ -89,7 +90,7 @@ export async function writeLesson(page: Page): Promise<void> {
     await expect(table(page)).toContainText('Learners have nothing to do yet', SLOW)
     await shot(page, 'opened')
     await change(page, 'lesson.md', (text) =>
-      text
+      withOwnWords(text)
         .replace(/title: .*/, `title: ${TITLE} # working title`)
         .replace(
           /Say what the system.*/,

@@ -137,3 +137,25 @@ it('[D70] titles without the letters a to z get folders of their own', async () 
   expect(await made('mutant', 'hello', 'Без ответа')).toBe('lessons/01-part/01-hello/mutants/без-ответа')
   expect(await made('mutant', 'hello', 'Не тот')).toBe('lessons/01-part/01-hello/mutants/не-тот')
 })
+
+it('[D77] a build refuses the placeholders of a course and of its lessons, and a check names them', async () => {
+  const dir = empty()
+  await faultline(dir, 'new', 'course', '.', 'REST')
+  await faultline(dir, 'new', 'lesson', '01-rest', 'Next')
+  const refused = async () => {
+    const { code, stderr } = await faultline(dir, 'build', '--local')
+    expect(code).not.toBe(0)
+    return stderr.match(/\S+:\d+(?=:.* is a placeholder)/g)
+  }
+  const inLesson = [3, 5].map((line) => `lessons/01-rest/02-next/lesson.md:${line}`)
+  expect(await refused()).toEqual(inLesson)
+  const settings = path.join(dir, 'lessons/course.yaml')
+  writeFileSync(settings, readFileSync(settings, 'utf8').replace('# summary', 'summary'))
+  expect(await refused()).toEqual(['lessons/course.yaml:2', ...inLesson])
+  expect(await faultline(dir, 'check', 'next', '--quick', '--jobs', '1')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining(
+      `still missing: your own words in place of “Say in one sentence what the learner builds.” (${inLesson[0]})`,
+    ),
+  })
+})

@@ -1,4 +1,4 @@
-import { newLessonFiles } from '../../src/authoring/skeleton.ts'
+import { newLessonFiles, OF_EXAMPLE } from '../../src/authoring/skeleton.ts'
 import type { Files } from '../../src/contract/files.ts'
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
 
@@ -16,8 +16,8 @@ def test_secret_path(lab):
 `,
 })
 
-/** The lesson that `faultline new lesson` writes, on one seed, with these files on top. */
+/** The lesson that `faultline new course` writes, on one seed, with these files on top. */
 export function helloFolder(files: Files = {}, withheld: Files = {}, id = HELLO): LessonFolder {
-  const given = newLessonFiles('Hello')
+  const given = newLessonFiles('Hello', OF_EXAMPLE)
   return { id, files: { ...given, 'lesson.md': given['lesson.md']!.replace('[1, 2]', '[1]'), ...files }, withheld }
 }

@@ -4,7 +4,8 @@ import type { Lesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 import { withRequest } from '../recording/insert-recording.ts'
-import { newLessonFiles, TO_WRITE } from '../skeleton.ts'
+import { PLACEHOLDERS } from '../placeholders.ts'
+import { newLessonFiles } from '../skeleton.ts'
 import { folderToDraft, prefixPaths } from './draft.ts'
 import { withEntry, withoutKeys } from './edit-text.ts'
 import { pendingMutantYaml, MUTANT_YAML, mutantEdits, applyMutantFiles } from './mutant-files.ts'
@@ -44,9 +45,9 @@ export function projectDraft({ title, files, requests, faults, program, points =
   const start = Object.fromEntries(Object.entries(all).filter(isOwn))
   const text = `---
 title: ${JSON.stringify(title)}
-summary: ${TO_WRITE.summary}
+summary: ${PLACEHOLDERS.summary}
 objectives:
-  - ${TO_WRITE.objective}
+  - ${PLACEHOLDERS.objective}
 minutes: 20
 ${template ? `template: ${JSON.stringify(template.name)}\n` : ''}open:
   - ${JSON.stringify(program)}
@@ -57,7 +58,7 @@ sources:
     url: https://fastapi.tiangolo.com/
 ---
 
-Say what the system does, and what goes wrong.
+${PLACEHOLDERS.text}
 `
   return asDraft({
     'lesson.md': faults.reduce((source, one) => withEntry(source, 'faults', one), requests.reduce(withRequest, text)),

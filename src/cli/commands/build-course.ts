@@ -21,6 +21,7 @@ import { loadLessonsCached } from '../../publish/rebuild/cached-lessons.ts'
 import type { SiteUpdate } from '../../publish/rebuild/site-update.ts'
 import { siteCourse, type SiteCourse } from '../../publish/site/course.ts'
 import { unneededParts, type OptionalPart } from '../../publish/site/optional-parts.ts'
+import { findCoursePlaceholders } from '../../publish/site/placeholders.ts'
 import { SITE } from '../../publish/site/site-folder.ts'
 import { recordCourseId } from '../new/course-id.ts'
 import { printLine } from '../output/print.ts'
@@ -97,7 +98,10 @@ interface ReadCourse {
 }
 
 async function readForSite({ dir, root, solutions: chosen }: Request): Promise<ReadCourse> {
-  const solutions = chosen ?? !isForClass(readCourse(root).settings)
+  const outline = readCourse(root)
+  const placeholders = findCoursePlaceholders(outline)
+  if (placeholders.length > 0) throw new UsageError('the course is not finished, so no site was built:', placeholders)
+  const solutions = chosen ?? !isForClass(outline.settings)
   const loaded = await loadLessonsCached(root)
   const course = await siteCourse(root, { loaded, solutions, drawsFigures: true })
   if (course.problems.length > 0)

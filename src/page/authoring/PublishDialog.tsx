@@ -2,6 +2,7 @@ import { Download, Link2 } from 'lucide-react'
 import { Suspense, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { continueEdition, draftToFolder, readDraftNote, withNote } from '../../authoring/editing/draft.ts'
+import { findLessonPlaceholders, type Placeholder } from '../../authoring/placeholders.ts'
 import { writeLessonLink } from '../../authoring/sharing/link.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { LESSON_ID, type LessonFolder } from '../../contract/lesson-folder.ts'
@@ -32,6 +33,7 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
   const isSound = useDraftState(({ reading }) => reading.loaded.problems.length === 0)
   const status = useStore(draft.proof, (proof) => (isSound && isProved(proof) ? 'proved' : proof.status))
   const { published = [], upload } = readDraftNote(files)
+  const placeholders = findLessonPlaceholders(folder.files)
   const present = () => draft.files.getState().files
   return (
     <Dialog title="Publish" isOpen onClose={onClose} size="md">
@@ -45,8 +47,9 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
                 : 'The lesson does not work yet: see the results below its text.'}
           </p>
         )}
+        {placeholders.length > 0 && <Unfinished placeholders={placeholders} />}
         <FolderName id={folder.id} />
-        {school && (
+        {school && placeholders.length === 0 && (
           <section className={styles.section} aria-labelledby="to-class">
             <h3 id="to-class">Give it to a class</h3>
             <Suspense>
@@ -61,7 +64,7 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
             </Suspense>
           </section>
         )}
-        <Share whole={folder} />
+        {placeholders.length === 0 && <Share whole={folder} />}
         <section className={styles.section} aria-labelledby="to-disk">
           <h3 id="to-disk">Keep it, or send it to another author</h3>
           <p>
@@ -78,6 +81,19 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
     </Dialog>
   )
 }
+
+const Unfinished = ({ placeholders }: { placeholders: Placeholder[] }) => (
+  <div className={styles.warning} role="alert">
+    <p>Learners cannot get the lesson until you replace these placeholders with your own words:</p>
+    <ul>
+      {placeholders.map(({ file, line, sentence }) => (
+        <li key={`${line} ${sentence}`}>
+          <code>{`${file}:${line}`}</code> {sentence}
+        </li>
+      ))}
+    </ul>
+  </div>
+)
 
 /** Learners' work is stored under the folder's name, so another name makes another lesson. */
 function FolderName({ id }: { id: string }) {

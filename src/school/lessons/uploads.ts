@@ -1,5 +1,7 @@
 import { sql } from 'kysely'
 import * as z from 'zod/mini'
+import { findLessonPlaceholders } from '../../authoring/placeholders.ts'
+import type { SourceProblem } from '../../contract/lab.ts'
 import { lessonFolderSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
 import type { Place, Upload } from '../../contract/school-lessons.ts'
 import { formatProblem } from '../../contract/usage-error.ts'
@@ -41,10 +43,14 @@ export async function listUnpublishedUploads(db: Db, classId: string, id?: strin
 
 const gone = (): HttpError => new HttpError(404, 'This upload has been published, replaced or discarded.')
 
+function refuseFirst([problem]: readonly SourceProblem[]): void {
+  if (problem) throw new HttpError(422, formatProblem(problem).replace(/\s*\n\s*/, '. '))
+}
+
 async function addUpload(call: Call<'instructor', { folder: LessonFolder; basedOn: number | null }>): Promise<Upload> {
   const { school, inClass, caller, body } = call
-  const [problem] = findLimitViolations(body.folder)
-  if (problem) throw new HttpError(422, formatProblem(problem).replace(/\s*\n\s*/, '. '))
+  refuseFirst(findLimitViolations(body.folder))
+  refuseFirst(findLessonPlaceholders(body.folder.files))
   const own = { class_id: inClass.id, lesson: body.folder.id, author_id: caller.id }
   const folder = JSON.stringify(body.folder)
   return school.db.transaction().execute(async (db) => {
@@ -90,8 +96,11 @@ async function addUpload(call: Call<'instructor', { folder: LessonFolder; basedO
 
 async function provedIn(db: Db, { inClass, params }: Call<'instructor'>) {
   const one = unpublished(db, inClass.id).where('id', '=', requireUuid(params['upload'], 'upload'))
-  const found = await one.select(['id', 'lesson', 'built']).forNoKeyUpdate().executeTakeFirst()
-  if (found === undefined) throw gone()
+  const row = await one.select(['id', 'lesson', 'built', 'folder']).forNoKeyUpdate().executeTakeFirst()
+  if (row === undefined) throw gone()
+  const { folder, ...found } = row
+  // An earlier release may have proved it.
+  refuseFirst(findLessonPlaceholders(folder.files))
   if (found.built === null) throw new HttpError(409, 'This upload has not passed the school’s tests.')
   return { ...found, built: found.built }
 }
