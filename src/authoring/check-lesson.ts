@@ -14,7 +14,7 @@ import { checkGuards, starterNote } from './guards.ts'
 import { judgeVariant, type ServiceLogLookup } from './judge-variant.ts'
 import { noCache, type Cache } from './cache-port.ts'
 import { findPlaceholders } from './placeholders.ts'
-import { getCheckName } from './results.ts'
+import { explainUncounted, getCheckName } from './results.ts'
 import { logKey, runChecks, type RunChecks } from './run-checks.ts'
 import type { VariantReport } from './variant-report.ts'
 import { listLessonVariants, type Variant } from './variants.ts'
@@ -108,7 +108,8 @@ export async function checkLesson(
   const notes = starter?.ok && starter.points > 0 ? [starterNote(starter)] : []
   notes.push(...report.variants.flatMap(({ results }) => [...describeOverBudget(results), ...describeTraffic(results)]))
   if (!whole) return { ...report, ok, notes }
-  const wants = ok ? missingBeforeMerge(options.fix ? await host.load() : loaded) : []
+  const explain = (check: string): string => explainUncounted(report.variants, check)
+  const wants = ok ? missingBeforeMerge(options.fix ? await host.load() : loaded, explain) : []
   return { ...report, ok, notes, wants: [...(await listPlaceholders(host)), ...wants] }
 }
 

@@ -13,6 +13,7 @@ import { readLab } from '../lab/read-lab.ts'
 import { runRequest } from '../runtime/run-request.ts'
 import { KillOrder } from './kill-order.ts'
 import type { LessonHost } from './lesson-host.ts'
+import { getCheckName } from './results.ts'
 
 /** A solution with one mistake, as printed by python/authoring/mutants.py. */
 export interface Mutation {
@@ -42,6 +43,8 @@ export interface MutationReport {
   tried: number
   /** The mutations that pass every check on the lesson's first seed. */
   survivors: Mutation[]
+  /** The others, each with the check that fails it. One that keeps the checks from running has none. */
+  caught: { mutation: Mutation; by: string | null }[]
   /** How many were left out because the lesson records them as harmless. */
   harmless: number
   /** Such records for which the solution has no mutation. */
@@ -64,21 +67,25 @@ export async function testMutations(
     only ? only.some((text) => name.includes(text)) : !harmless.some((record) => record.name === name),
   )
   const tried = sample(open, most)
+  const outcomes = tried.length === 0 ? [] : await tryMutations(host, lesson, tried, onTried)
   return {
     generated: open.length,
     tried: tried.length,
-    survivors: tried.length === 0 ? [] : await findSurvivors(host, lesson, tried, onTried),
+    survivors: outcomes.filter(({ survives }) => survives).map(({ mutation }) => mutation),
+    caught: outcomes.filter(({ survives }) => !survives).map(({ mutation, by }) => ({ mutation, by })),
     harmless: only ? 0 : chosen.length - open.length,
     stale: harmless.filter((record) => !own.some(({ name }) => name === record.name)),
   }
 }
 
-async function findSurvivors(
+type Outcome = MutationReport['caught'][number] & { survives: boolean }
+
+async function tryMutations(
   host: LessonHost,
   lesson: Lesson,
   mutations: Mutation[],
   onTried: MutationOptions['onTried'],
-): Promise<Mutation[]> {
+): Promise<Outcome[]> {
   const solved = await host.inSandbox((runtime) => check(host, lesson, {}, { countInstructions: true }, runtime))
   const problem = solved.error || solved.results.find(isFailure)?.message
   if (problem !== undefined)
@@ -86,16 +93,15 @@ async function findSurvivors(
       `The solution must pass its checks first, or every mistake would seem to be caught: ${problem}`,
     )
   const order = new KillOrder(solved.results)
-  const survives = async (mutation: Mutation, runtime: SandboxRuntime): Promise<boolean> => {
+  const tryOne = async (mutation: Mutation, runtime: SandboxRuntime): Promise<Outcome> => {
     const changed = { [mutation.file]: mutation.source }
     const verdict = await check(host, lesson, changed, { first: order.for(mutation) }, runtime)
     const killer = verdict.results.find(isProvedFailure)
     if (killer && !killer.notStarted) order.record(killer.id, mutation)
     onTried?.(mutation, killer)
-    return verdict.error === '' && !killer
+    return { mutation, by: killer ? getCheckName(killer) : null, survives: verdict.error === '' && !killer }
   }
-  const survived = await Promise.all(mutations.map((one) => host.inSandbox((runtime) => survives(one, runtime))))
-  return mutations.filter((_, i) => survived[i])
+  return Promise.all(mutations.map((one) => host.inSandbox((runtime) => tryOne(one, runtime))))
 }
 
 async function generateMutations({ solution }: Lesson, mutator: Files, runtime: SandboxRuntime): Promise<Mutation[]> {

@@ -47,11 +47,6 @@ export async function buildSchoolSite(
     }
     replaceFolder(folder, out)
   }
-  await update.write(
-    { ...course, inPage: { ...course.inPage, audience: 'class' } },
-    options,
-    install,
-    () => notes,
-  )
+  await update.write({ ...course, inPage: { ...course.inPage, audience: 'class' } }, options, install, () => notes)
   return out
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { faultline, folder } from '../cli/faultline.ts'
@@ -28,6 +28,10 @@ async def bank():
         return (await client.get("http://bank.example/")).json()
 `
 
+const FRONT = 'language: ar\nlogo: logo.svg\ndemonstration: {lesson: hello, request: Say hello}\n'
+const LOGO = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 2 2"><circle cx="1" cy="1" r="1"/></svg>'
+const SECTION = '\n## الخاتمة\n\n```python\nx = 1\n```\n'
+
 let site: RunningServer
 let remove = (): void => {}
 
@@ -39,8 +43,10 @@ test.beforeAll(async () => {
   const lesson = path.join(course, 'lessons/01-rest-apis/01-hello')
   writeFileSync(
     path.join(course, 'lessons/course.yaml'),
-    `title: ${NAME}\nsummary: Services that fail.\ncolour: "#ffe600"\n`,
+    `title: ${NAME}\nsummary: Services that fail.\ncolour: "#ffe600"\n${FRONT}`,
   )
+  writeFileSync(path.join(course, 'lessons/logo.svg'), LOGO)
+  appendFileSync(path.join(lesson, 'lesson.md'), SECTION)
   writeFileSync(path.join(lesson, 'world.ts'), WORLD)
   writeFileSync(path.join(lesson, 'checks/test_bank.py'), CHECK)
   mkdirSync(path.join(lesson, 'start/orders'), { recursive: true })
@@ -80,6 +86,32 @@ for (const colorScheme of ['light', 'dark'] as const) {
     expect(await violations(page, { onlyColours: true })).toEqual([])
   })
 }
+
+test('[D74] [D76] the first page has its logo, and plays its demonstration', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const logo = page.waitForResponse(/logo-\w+\.svg/)
+  await page.goto(site.url)
+  expect(await (await logo).text()).toBe(LOGO)
+  await expect(page.locator('[data-logo]')).toHaveCSS('background-image', /logo-\w+\.svg/)
+  const run = page.getByRole('region', { name: 'A recorded run of a lab' })
+  await expect(run.locator('samp')).toHaveText('200 {"hello":"world"}')
+  await run.getByRole('button', { name: 'Starter' }).click()
+  await expect(run.locator('samp')).toContainText('404')
+})
+
+test('[D71] [D72] its text has its language, and a section has both its addresses', async ({ page }) => {
+  const heading = page.getByRole('heading', { name: 'الخاتمة' })
+  for (const id of ['الخاتمة', 'section']) {
+    await page.goto('about:blank')
+    await page.goto(`${site.url}#/lesson/01-rest-apis/01-hello/${id}`)
+    await editorReady(page)
+    await expect(heading).toBeInViewport()
+  }
+  await expect(heading.and(page.locator(':lang(ar)'))).toHaveCSS('direction', 'rtl')
+  await expect(page.locator('article pre').last()).toHaveCSS('direction', 'ltr')
+  await expect(page.locator('h1:lang(ar)')).toBeVisible()
+  await expect(page.locator('article .copy:lang(en)').last()).toBeAttached()
+})
 
 test('[K8] a learner checks their work in it, before the outside world of the lesson', async ({ page }) => {
   await page.goto(`${site.url}#/lesson/01-rest-apis/01-hello`)

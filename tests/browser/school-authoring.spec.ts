@@ -48,7 +48,11 @@ test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corr
   await instructor.getByRole('link', { name: 'Write a lesson' }).click()
   await button(instructor, 'Start with a small example').click()
   await editorReady(instructor)
-  await change(instructor, 'lesson.md', (text) => withOwnWords(text).replace(/title: .*/, `title: ${TITLE}`).replace('[1, 2]', '[1]'))
+  await change(instructor, 'lesson.md', (text) =>
+    withOwnWords(text)
+      .replace(/title: .*/, `title: ${TITLE}`)
+      .replace('[1, 2]', '[1]'),
+  )
   await expect(instructor.getByRole('heading', { level: 1 })).toHaveText(TITLE)
   await works(instructor)
   await publish(instructor, 1)

@@ -88,6 +88,21 @@ it('[D8] says which lessons a course leaves out, and which part a lesson is in',
   )
 })
 
+it('[D78] searches the text of built-in lessons and of its own', async () => {
+  const dir = at({
+    'lessons/01-mine/01-own/lesson.md': '---\ntitle: Own\n---\n\n## Later\n\nA [Webhook](request:zebra) waits.\n',
+  })
+  const search = async (...words: string[]) => (await faultline(dir, 'lessons', ...words)).stdout
+  expect(await search('webhook')).toMatch(/^faultline\/provider {2}.*\n {4}.*webhook[^]*01-mine\/01-own {2}Own\n/i)
+  expect(JSON.parse(await search('waits', 'webhook', '--json'))).toMatchObject({
+    found: expect.arrayContaining([
+      { name: '01-mine/01-own', title: 'Own', section: 'Later', text: 'A Webhook waits.' },
+    ]),
+  })
+  expect(await search('zebra')).toContain('No part is called “zebra”')
+  expect(await search('resilience')).toContain('Builds on:')
+})
+
 it('[D10] checks a built-in lesson by its name, and --fix leaves it alone', async () => {
   const { code, stdout } = await faultline(
     courseWith(COURSE),

@@ -23,6 +23,7 @@ it('[G6] lists the mutants that pass, and no others', { timeout: 180_000 }, asyn
     '8 returns nothing',
   ])
   expect(tried).toBe(4)
+  expect(JSON.parse(stdout)).toMatchObject({ caught: [{ file: 'greeter/main.py', line: 9, by: 'test_says_hello' }] })
 })
 
 const HANDLED = app('', '{"hello": "world"}').replace(

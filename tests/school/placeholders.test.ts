@@ -11,7 +11,8 @@ const UNFINISHED = helloFolder(newLessonFiles('Hello'))
 
 it('[D77] a lesson with a placeholder is not uploaded, and not published if it was uploaded earlier', async () => {
   const { instructor, path } = await smallClass(test)
-  const upload = (folder = UNFINISHED) => test.json<Upload>(instructor, 'POST', `${path}/uploads`, { folder, basedOn: null })
+  const upload = (folder = UNFINISHED) =>
+    test.json<Upload>(instructor, 'POST', `${path}/uploads`, { folder, basedOn: null })
   const refusal = /^422 .*lesson\.md:3: .*is a placeholder/
   await expect(upload()).rejects.toThrow(refusal)
 

@@ -68,6 +68,8 @@ class Plan:
         self._reported: set[tuple[int, str]] = set()
         self.unresolved = [name for name in self.calls if name not in ("sqlite", "file", *ERRORS)]
         self.functions: dict[int, str] = {}
+        # Functions in C have no code to watch, so their calls are noticed in the project's own code.
+        self.builtins: dict[BuiltinFunctionType, str] = {}
 
     def error_at(self, call: str, frame: FrameType | None, statement: str = "") -> str:
         """Returns the name of the error that this call has to raise, or ""."""
@@ -146,6 +148,9 @@ def _resolve_functions(plan: Plan) -> None:
             plan.unresolved.remove(name)
             plan.functions[id(code)] = name
             _watch(code, EVENTS.PY_START)
+        elif type(found) is BuiltinFunctionType:
+            plan.unresolved.remove(name)
+            plan.builtins[found] = name
 
 
 def _on_audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -171,6 +176,8 @@ def _on_call(_code: CodeType, _offset: int, called: Any, first: Any) -> None:
     if _plan is None:
         return
     _resolve_functions(_plan)
+    if type(called) is BuiltinFunctionType and called in _plan.builtins:
+        _fail(_plan.error_at(_plan.builtins[called], sys._getframe(1)), called.__name__)
     if type(called) is MethodType:
         called, first = called.__func__, called.__self__
     call = FILE_FUNCTIONS.get(called) if type(called) in (FunctionType, BuiltinFunctionType) else None
@@ -185,10 +192,16 @@ def _on_call(_code: CodeType, _offset: int, called: Any, first: Any) -> None:
 
 
 def _on_start(code: CodeType, _offset: int) -> None:
-    if _plan is None or not (name := _plan.error_at(_plan.functions[id(code)], sys._getframe(1).f_back)):
+    if _plan is not None:
+        _fail(_plan.error_at(_plan.functions[id(code)], sys._getframe(1).f_back), code.co_name)
+
+
+def _fail(name: str, function: str) -> None:
+    """Raises the exception of this name, if there is a name."""
+    if not name:
         return
     try:
-        error = pkgutil.resolve_name(name if "." in name else f"builtins.{name}")(f"{code.co_name} failed")
+        error = pkgutil.resolve_name(name if "." in name else f"builtins.{name}")(f"{function} failed")
     except Exception as problem:
         report("fallible-error", f"cannot raise {name} ({problem}): name an exception class that takes a message")
     else:

@@ -471,6 +471,9 @@ def _content(json: object, body: str | bytes | None, headers: dict[str, str] | N
 
 
 def _text(body):
+    __tracebackhide__ = True
+    if isinstance(body, Event):
+        raise LabError('the body of an event has a text and a size: pass event.body.text')
     if body is None:
         return ''
     return body.decode() if isinstance(body, bytes) else str(body)

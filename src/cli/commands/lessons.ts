@@ -1,20 +1,26 @@
 import { buildCatalogue, type CatalogueLesson, type CataloguePart } from '../../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../course/lesson/course.ts'
-import { fullName, BUILT_IN_PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
+import { fullName, BUILT_IN_PREFIX, hasPrefix, resolveLessonName, shortName } from '../../course/lesson/lesson-names.ts'
+import { partsOfCourse } from '../../course/lesson/lesson-order.ts'
 import { plural } from '../../lib/plural.ts'
 import { OK, formatFolderProblem } from '../../node/errors.ts'
 import { builtInParts, courseAt, prefixProblemPaths } from '../../node/find-lessons.ts'
 import { warn } from '../../node/warnings.ts'
 import { dim, printLine, printJson, strong } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { searchLessons } from './search-lessons.ts'
 
 export interface LessonsCommand {
   course: string
   json?: boolean
 }
 
-/** `faultline lessons [PART...]`: lists the built-in lessons, then what the user's course consists of. */
+/** `faultline lessons [WORD...]`: lists the built-in lessons, then what the user's course consists of, or searches them. */
 export function lessonsCommand(names: string[], { course, json }: LessonsCommand): number {
+  if (!names.every(isMeantAsPart)) {
+    searchLessons(names.join(' '), courseAt(course), json ?? false)
+    return OK
+  }
   const builtIn = names.length > 0 ? builtInParts(names) : buildCatalogue(readCourse(BUILT_IN_LESSONS))
   if (json) {
     const described = (parts: CataloguePart[], areBuiltIn: boolean): object[] =>
@@ -31,7 +37,9 @@ export function lessonsCommand(names: string[], { course, json }: LessonsCommand
   }
   for (const part of builtIn) sayBuiltIn(part, names.length > 0)
   if (names.length > 0) return OK
-  printLine('`npx faultline lessons PART` describes the lessons of a part.')
+  printLine(
+    '`npx faultline lessons PART` describes the lessons of a part, and `npx faultline lessons WORDS` searches their text.',
+  )
   printLine('Choose them under `parts` in lessons/course.yaml (docs/teaching/COURSES.md).')
   const own = courseAt(course)
   if (own.isListed) sayCourse(buildCatalogue(own))
@@ -39,6 +47,11 @@ export function lessonsCommand(names: string[], { course, json }: LessonsCommand
     warn(escapeControlChars(`warning: ${formatFolderProblem(problem)}`))
   return OK
 }
+
+const isMeantAsPart = (name: string): boolean =>
+  name === 'faultline' ||
+  hasPrefix(name) ||
+  resolveLessonName(name, { own: [], builtIn: partsOfCourse(BUILT_IN_LESSONS) }).length > 0
 
 const WIDTH = 40
 const row = (name: string, { minutes, title }: CatalogueLesson): string =>

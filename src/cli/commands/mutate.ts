@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { diffMutation, testMutations, type MutationReport } from '../../authoring/mutate.ts'
+import { diffMutation, testMutations, type Mutation, type MutationReport } from '../../authoring/mutate.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { formatProblem, UsageError } from '../../contract/usage-error.ts'
 import { HARMLESS_FILE, quoteMutationName } from '../../course/lesson/harmless-mutations.ts'
@@ -68,11 +68,12 @@ export async function mutateCommand(
       printJson({
         tried: report.tried,
         of: report.generated,
-        passed: report.survivors.map(({ file, line, what, name }) => ({ file, line, what, name })),
+        passed: report.survivors.map(jsonOf),
+        caught: report.caught.map(({ mutation, by }) => ({ ...jsonOf(mutation), by })),
         harmless: report.harmless,
         stale: report.stale,
       })
-    else saySurvivors(lesson, report)
+    else sayReport(lesson, report)
     return check && report.survivors.length + report.stale.length > 0 ? FAILED : OK
   } finally {
     release()
@@ -80,10 +81,18 @@ export async function mutateCommand(
   }
 }
 
-function saySurvivors(
+const jsonOf = ({ file, line, what, name }: Mutation) => ({ file, line, what, name })
+
+function sayReport(
   lesson: Lesson,
-  { survivors: found, tried, generated: all, harmless, stale }: MutationReport,
+  { survivors: found, caught, tried, generated: all, harmless, stale }: MutationReport,
 ): void {
+  for (const {
+    mutation: { file, line, what },
+    by,
+  } of caught)
+    printLine(dim(escapeControlChars(`${file}:${line}  ${what}: ${by === null ? 'no check can run' : `fails ${by}`}`)))
+  if (caught.length > 0 && found.length > 0) printLine('\nThese pass every check:')
   for (const mistake of found) {
     printLine(escapeControlChars(`${mistake.file}:${mistake.line}  ${mistake.what}`))
     for (const line of [...diffMutation(lesson.solution, mistake), `Mutant name: ${quoteMutationName(mistake.name)}`])

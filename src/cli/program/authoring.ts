@@ -95,9 +95,9 @@ export function addAuthoringCommands(program: Command, done: Done): void {
 
   program
     .command('lessons')
-    .summary('list the built-in lessons that a course can choose')
+    .summary('list or search the built-in lessons that a course can choose')
     .description('Lists the built-in parts and lessons by the names that course.yaml uses, and those of your course.')
-    .argument('[part...]', 'describe the lessons of these built-in parts')
+    .argument('[word...]', "built-in parts whose lessons to describe, or words to search the lessons' text for")
     .option('--course <folder>', 'your course', '.')
     .option(...JSON_OPTION)
     .addHelpText('after', createHelpFooter('lessons'))

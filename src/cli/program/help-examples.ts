@@ -61,6 +61,7 @@ export function buildHelpExamples(dir: string) {
     lessons: [
       'npx faultline lessons # list the built-in parts and lessons',
       'npx faultline lessons faultline/resilience # describe the lessons of one built-in part',
+      'npx faultline lessons webhook # find the lessons that mention webhooks',
     ],
     editions: [
       'npx faultline editions --course DIR # show what newer editions would change in the course in DIR',

@@ -5,15 +5,11 @@ import { CONTAINERS } from './markdown-containers.ts'
 
 /** The parts of a lesson's HTML that belong to the interface, each up to the end of its tag's name. */
 const OF_INTERFACE = new RegExp(
-  [
-    '<button(?= type="button" class="copy")',
-    '<span(?= class="hint-label")',
-    '<i(?= class="tick")',
-    '<div(?= class="outcome")',
-    '(?<=<div class="why">)<b(?=>)',
-  ].join('|'),
+  ['<button(?= type="button" class="copy")', '<div(?= class="outcome")', '(?<=<div class="why">)<b(?=>)'].join('|'),
   'g',
 )
+/** These too, but their margins have to follow the text's direction. */
+const MARKERS = /<span(?= class="hint-label")|<i(?= class="tick")/g
 const DEFAULT_TITLE = new RegExp(
   `(?<=<p class="callout-title">(?:<i [^>]*></i>)?)(?:${Object.values(CONTAINERS).join('|').replaceAll('?', '\\?')})(?=</p>)`,
   'g',
@@ -26,6 +22,9 @@ export function inLanguage(sections: readonly ProseSection[], language: TextLang
   return sections.map((section) => ({
     ...section,
     language,
-    html: section.html.replace(DEFAULT_TITLE, `<span${english}>$&</span>`).replace(OF_INTERFACE, `$&${english}`),
+    html: section.html
+      .replace(DEFAULT_TITLE, `<span${english}>$&</span>`)
+      .replace(OF_INTERFACE, `$&${english}`)
+      .replace(MARKERS, `$& lang="${ENGLISH.lang}"`),
   }))
 }

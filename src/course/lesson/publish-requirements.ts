@@ -4,18 +4,20 @@ import { namesOfChecks } from '../../contract/check-names.ts'
 /** The minimum number of mutants in a lesson of this course. */
 const MUTANTS = 5
 
-/** What a working lesson still needs before it can be merged into lessons/. `npm test` checks this for every lesson. */
-export function missingBeforeMerge({
-  lesson,
-  mutants,
-  wrongRepairs = [],
-}: Pick<LoadedLesson, 'lesson' | 'mutants' | 'wrongRepairs'>): string[] {
+/**
+ * What a working lesson still needs before it can be merged into lessons/. `npm test` checks this for every lesson.
+ * `explain`: what to add about a check that no mutant is listed to fail.
+ */
+export function missingBeforeMerge(
+  { lesson, mutants, wrongRepairs = [] }: Pick<LoadedLesson, 'lesson' | 'mutants' | 'wrongRepairs'>,
+  explain: (check: string) => string = () => '',
+): string[] {
   return [
     ...(lesson.sitting?.tasks ?? [])
       .filter(({ name }) => !wrongRepairs.some(({ task }) => task === name))
       .map(({ name }) => `a wrong repair in tasks/${name}/wrong`),
     ...(mutants.length < MUTANTS && !lesson.sitting ? [`at least ${MUTANTS} mutants (it has ${mutants.length})`] : []),
-    ...untestedChecks({ lesson, mutants }).map((name) => `a mutant that fails ${name}`),
+    ...untestedChecks({ lesson, mutants }).map((name) => `a mutant that fails ${name}${explain(name)}`),
     ...uncited(lesson).map((url) => `the link ${url} in \`sources\``),
   ]
 }

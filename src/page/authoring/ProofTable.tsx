@@ -3,6 +3,7 @@ import { useStore } from 'zustand/react'
 import { WITHHELD } from '../../contract/withheld.ts'
 import { followsResults } from '../../authoring/editing/mutant-files.ts'
 import { listDraftChecks } from '../../authoring/editing/editor-files.ts'
+import { explainUncounted } from '../../authoring/results.ts'
 import { isSameContent, type Files } from '../../contract/files.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { untestedChecks } from '../../course/lesson/publish-requirements.ts'
@@ -131,7 +132,7 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
               )
             })}
         </ul>
-        {status === 'done' && !lesson.sitting && !advice && <Untried loaded={reading.loaded} />}
+        {status === 'done' && !lesson.sitting && !advice && <Untried loaded={reading.loaded} rows={rows} />}
         {status === 'done' &&
           advice?.map((line) => (
             <p key={line} className={styles.advice}>
@@ -149,8 +150,8 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
 }
 
 /** A check that no mutant fails may test nothing. */
-function Untried({ loaded }: { loaded: LoadedLesson }) {
-  const names = untestedChecks(loaded)
+function Untried({ loaded, rows }: { loaded: LoadedLesson; rows: readonly Row[] }) {
+  const names = untestedChecks(loaded).map((name) => name + explainUncounted(rows, name))
   if (loaded.mutants.length === 0)
     return <p className={styles.advice}>Test your checks: add mutants (solutions with one deliberate mistake).</p>
   return names.length > 0 && <p className={styles.advice}>These checks catch no mutant: {names.join(', ')}.</p>
