@@ -2,8 +2,10 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import type { CheckRequest, CheckResult } from '../contract/grade.ts'
 import { computeVerdict } from '../checks/grade/verdict.ts'
 import { isMachineFailure } from '../contract/machine-failure.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
 import { hasPromise } from '../contract/promises.ts'
 import { toHex } from '../lib/bytes.ts'
+import type { Cache } from './cache-port.ts'
 import { getCheckName } from './results.ts'
 import { logKey, runChecks, type VerdictWithLogs, type RunChecks } from './run-checks.ts'
 import { splitTestFile } from './split-test-file.ts'
@@ -28,6 +30,7 @@ interface Known {
 export class CheckMemory {
   readonly #whole = new Map<string, VerdictWithLogs>()
   readonly #results = new Map<string, { results: CheckResult[]; logs: [string, string][] }>()
+  readonly #texts = new Map<string, unknown>()
   readonly #run: RunChecks
   /** A hash of the outside world, which is code. */
   world = ''
@@ -48,6 +51,25 @@ export class CheckMemory {
     if (!isMachineFailure(checked.verdict.error)) this.#whole.set(key, checked)
     forget(this.#whole)
     return checked
+  }
+
+  /** Remembers the runs of the lesson's text. Packages are left out of the key, because the files decide them. */
+  readonly text: Cache = async <T>(
+    inputs: object,
+    world: OutsideWorld | null,
+    run: (world: OutsideWorld | null) => Promise<T>,
+  ) => {
+    const key = digest([
+      JSON.stringify(inputs, (name, value: unknown) => (name === 'lab' ? undefined : value)),
+      this.world,
+    ])
+    const isCached = this.#texts.has(key)
+    const value = isCached ? (this.#texts.get(key) as T) : await run(world)
+    const keep = (): void => {
+      this.#texts.set(key, value)
+      forget(this.#texts)
+    }
+    return { value, isCached, keep }
   }
 
   readonly #runChanged: RunChecks = async (runtime, request, world) => {

@@ -1,4 +1,5 @@
 import type { LoadedLesson } from '../contract/lesson.ts'
+import type { Cache } from './cache-port.ts'
 import { checkLesson, isWholeCheck, type CheckOptions, type LessonReport } from './check-lesson.ts'
 import { checkReviews } from './check-reviews.ts'
 import type { LessonHost } from './lesson-host.ts'
@@ -10,6 +11,8 @@ export interface ProofOptions extends CheckOptions {
   reviews?: boolean
   /** Check only the text: its links, steps and predictions. */
   text?: boolean
+  /** Replaces `results` for the runs of the text. */
+  textResults?: Cache
 }
 
 export interface ProofListener {
@@ -35,8 +38,10 @@ export async function proveLesson(
     return report
   }
   const withReviews = (report: LessonReport) => add(report, checkReviews(host, loaded, options.results))
-  const withText = (report: LessonReport, { reports, notes } = checkText(host, loaded, options.results)) =>
-    add({ ...report, notes: [...report.notes, ...notes] }, reports)
+  const withText = (
+    report: LessonReport,
+    { reports, notes } = checkText(host, loaded, options.textResults ?? options.results),
+  ) => add({ ...report, notes: [...report.notes, ...notes] }, reports)
   const { id, title } = loaded.lesson
   const empty: LessonReport = { id, title, broken: [], variants: [], ok: true, wants: [], notes: [] }
   const isSound = loaded.problems.length === 0
@@ -44,7 +49,8 @@ export async function proveLesson(
   if (options.reviews && isSound) return withReviews(empty)
   const checking = checkLesson(host, loaded, options, listener.variant)
   // The text takes the first sandbox that the checks leave free.
-  const text = isSound && isWholeCheck(options) ? checkText(host, loaded, options.results) : undefined
+  const text =
+    isSound && isWholeCheck(options) ? checkText(host, loaded, options.textResults ?? options.results) : undefined
   const checked = await checking
   if (checked.broken.length > 0) return checked
   const report = text ? await withText(checked, text) : checked

@@ -66,6 +66,10 @@ requests:
     url: http://orders:8001/health
   - name: Say hello
     url: http://orders:8001/hello
+faults:
+  - name: Slow network
+    spec: {type: latency, latency: 500}
+    scope: {to: orders}
 sources:
   - title: "FastAPI: First Steps"
     url: https://fastapi.tiangolo.com/tutorial/first-steps/
@@ -79,14 +83,36 @@ when: request health gets 200
 Press **Run**, then [request its health](request:health).
 :::
 
+::: exercise Slow it down
+when: request health gets 200 after 1s while fault slow-network is active
+when: fault slow-network is cleared
+
+[Slow the network down](fault:slow-network), and [request its health](request:health) again. Then
+[clear the fault](do:clear) with a second click.
+:::
+
 ## What is missing
 
-[Ask orders to say hello](request:say-hello): it returns 404. Add the endpoint to [orders/main.py](file:orders/main.py).
+::: predict What does orders return for \`/hello\`?
+request: say-hello
+
+- A greeting
+  when: gets 200
+
+  Nothing greets anybody yet.
+- [x] A 404
+  when: gets 404
+
+  No endpoint has that path.
+- Something else
+:::
 
 ::: exercise Say hello
-when: request say-hello gets 200
+when: check test_says_hello passes
+when: request say-hello gets 200 with {"hello": "world"}
 
-Return \`{"hello": "world"}\` for a GET request to \`/hello\`.
+Below [the health endpoint](file:orders/main.py#health), return \`{"hello": "world"}\` for a GET request to \`/hello\`.
+Then [ask orders to say hello](request:say-hello).
 :::
 
 ## Prove it

@@ -1,8 +1,8 @@
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { TextLink } from '../../contract/lesson-script.ts'
 import { PANEL_TITLES } from '../../contract/panels.ts'
-import { slug } from '../../course/lesson/slug.ts'
 import { listDefinitions } from '../../lib/python-definitions.ts'
+import { findRival, type Candidate } from './find-rival.ts'
 import type { Mistake, Move, PlayedLesson } from './moves.ts'
 
 type Fault = Omit<Mistake, 'line'>
@@ -29,39 +29,24 @@ export function checkLinks(lesson: PlayedLesson, moves: readonly Move[]): { mist
   return { mistakes, notes }
 }
 
-const FILLERS = new Set('a an the of to for in on at is are it its and with'.split(' '))
-
-/** Returns the words that carry meaning, without their endings. `showOrder` and `show_order` are two words each. */
-const stemsOf = (text: string): string[] =>
-  slug(text.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' '))
-    .split('-')
-    .filter((word) => word !== '' && !FILLERS.has(word))
-    .map((word) => word.replace(/(?<=...)(ing|ed|es|e|s)$/, ''))
-
-function mentions(text: string, name: string): boolean {
-  const [has, wanted] = [stemsOf(text), stemsOf(name)]
-  return wanted.length > 0 && wanted.every((stem) => has.includes(stem))
-}
-
-/** Returns the name that the words spell out, unless they spell out the link's own, or `context` explains them. */
-function findRival(words: string, own: string, names: readonly string[], context = own): string | undefined {
-  if (mentions(words, own)) return undefined
-  return names.find((name) => mentions(words, name) && !mentions(context, name))
-}
-
 const misleads = ({ words }: TextLink, own: string, rival: string): Fault => ({
-  message: `the link “${words}” leads to ${own}, but its words name ${rival}`,
+  message: `the link “${words}” leads to ${own}, but its words fit ${rival}`,
   help: 'Correct the link, or its words.',
 })
 
 function checkWords(link: TextLink, { requests, faults }: PlayedLesson): Fault | undefined {
   const { kind, target, words } = link
   if (kind === 'kubectl') return undefined
-  const titles: Record<string, string> = PANEL_TITLES
-  const saved = (kind === 'request' ? requests : faults).map(({ name }) => name)
-  const [own, names] = kind === 'panel' ? [titles[target]!, Object.values(titles)] : [target, saved]
-  const rival = findRival(words, own, names)
-  return rival === undefined ? undefined : misleads(link, `the ${kind} “${own}”`, `“${rival}”`)
+  const all: [target: string, Candidate][] =
+    kind === 'panel'
+      ? Object.entries(PANEL_TITLES).map(([id, name]) => [id, { name, details: '' }])
+      : kind === 'request'
+        ? requests.map(({ name, url, body }) => [name, { name, details: `${url} ${body}` }])
+        : faults.map(({ name, spec, scope }) => [name, { name, details: `${spec.type} ${scope.from} ${scope.to}` }])
+  const own = all.find(([id]) => id === target)![1]
+  const others = all.flatMap(([id, { name }]) => (id === target ? [] : { name, details: '' }))
+  const rival = findRival(words, own, others)
+  return rival && misleads(link, `the ${kind} “${own.name}”`, `“${rival.name}”`)
 }
 
 function checkFileLink(link: TextLink, lesson: PlayedLesson, versions: Files[]): Fault | undefined {
@@ -77,10 +62,11 @@ function checkFileLink(link: TextLink, lesson: PlayedLesson, versions: Files[]):
   return { message: `${target} has no \`${name}\` at this point of the text`, help: 'Link to what is there by then.' }
 }
 
+const indentOf = (text: string): number => text.search(/\S/)
+
 /** Returns the definition that a line belongs to. A decorator belongs to the function below it. */
 function findOwner(source: string, line: number): { name: string; text: string } | undefined {
   const lines = source.split('\n')
-  const indentOf = (text: string): number => text.search(/\S/)
   const owners = [...listDefinitions(source)].flatMap(([name, at]) => {
     const ends = (text: string): boolean => /^\s*[\w@]/.test(text) && indentOf(text) <= indentOf(lines[at - 1]!)
     let [first, last] = [at, at]
@@ -96,20 +82,35 @@ function checkPlace(link: TextLink, source: string, line: number): Fault | undef
   const text = lines[line - 1] ?? ''
   if (source !== '' && text.trim() === '')
     return { message: `the link “${link.words}” leads to an empty line of ${link.target}`, help: 'Correct it.' }
-  if (!link.target.endsWith('.py')) return undefined
-  const owner = findOwner(source, line)
-  // Variables have everyday names, such as `client`, so they count only where the words spell them as code.
-  const names = [...listDefinitions(source)].flatMap(([name, at]) =>
-    lines[at - 1]!.startsWith(name) && !link.words.includes(`\`${name}\``) ? [] : name.split('.').at(-1)!,
-  )
-  const own = owner?.name.split('.').at(-1) ?? text
-  const words = link.words.replace(/[\w./-]+\.py\b/g, '')
-  // Words that are nothing but a name mean its definition, and not a place where it is used.
-  const isOnlyName = names.includes(words.replace(/[`()]/g, '')) && link.name !== undefined
-  const context = `${owner?.name ?? ''} ${isOnlyName ? '' : (owner?.text ?? text)}`
-  const rival = findRival(words, own, names, context)
+  const words = link.words.replace(/[\w./-]+\.[a-z]{2,5}\b/g, '')
+  const owner = link.target.endsWith('.py') ? findOwner(source, line) : undefined
+  const around = owner?.text ?? listBlockLines(lines, line).join('\n')
+  const own = { name: owner?.name.split('.').at(-1) ?? '', details: `${link.target} ${owner?.name ?? ''} ${around}` }
+  const others = listPlaces(link, source).filter(({ name }) => name !== own.name || name === '')
+  // A line inside a function may stand for a name that it uses.
+  const rival = link.line && text.includes(words.replaceAll('`', '')) ? undefined : findRival(words, own, others)
   const place = link.name ? `\`${link.name}\`` : `line ${line}${owner ? `, in \`${owner.name}\`` : ''}`
-  return rival === undefined ? undefined : misleads(link, place, `\`${rival}\``)
+  return rival && misleads(link, place, `\`${rival.name || rival.details.trim()}\``)
+}
+
+/** Returns a line with those that are indented below it, and those that it is indented below. */
+function listBlockLines(lines: string[], line: number): string[] {
+  const [own = '', ...below] = lines.slice(line - 1)
+  const end = below.findIndex((text) => /\S/.test(text) && indentOf(text) <= indentOf(own))
+  const block = [own, ...below.slice(0, end < 0 ? undefined : end)]
+  for (const text of lines.slice(0, line - 1).reverse())
+    if (/\S/.test(text) && (indentOf(text) < indentOf(block[0]!) || text.startsWith('kind:'))) block.unshift(text)
+  return block
+}
+
+/** Variables have everyday names, such as `client`, so they count as names only where the words spell them as code. */
+function listPlaces({ target, words }: TextLink, source: string): Candidate[] {
+  const lines = source.split('\n')
+  const names = [...(target.endsWith('.py') ? listDefinitions(source) : [])].flatMap(([name, at]) =>
+    lines[at - 1]!.startsWith(name) && !words.includes(`\`${name}\``) ? [] : name.split('.').at(-1)!,
+  )
+  const code = lines.map((line) => line.replace(/(^|\s)#.*|""".*/, ''))
+  return [...names.map((name) => ({ name, details: '' })), ...code.map((details) => ({ name: '', details }))]
 }
 
 function noteLine({ target, line, words }: TextLink, start: Files): Fault | undefined {

@@ -38,7 +38,7 @@ interface Target {
 /**
  * Converts live links. An author writes [break it](fault:slow-payments); the page gets <a href="#" data-fault="Slow
  * payments"> with the exact name of the saved fault or request, and adds the action. panel: takes one of PANELS, file:
- * a path with an optional #L12 or #name. Returns what is wrong, or null.
+ * a path with an optional #name, #"text" or #L12. Returns what is wrong, or null.
  */
 export function rewriteLink(link: Token, targets: LinkTargets): { message: string; help: string } | null {
   const href = String(link.attrGet('href'))
@@ -54,7 +54,7 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   const [, kind = '', written = ''] = match
   const whole = percentDecode(written)
   const hasPlace = kind === 'file' && !Object.hasOwn(targets.files, whole)
-  const [name = '', place] = hasPlace ? whole.split(/#(?=[^#]*$)/) : [whole]
+  const [name = '', place] = hasPlace ? whole.split(/#(".+"$|[^#]*$)/s) : [whole]
   const target = targetOf(kind, targets)
   const found = target.find(name)
   if (found === undefined) {
@@ -69,6 +69,7 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   link.attrSet('href', '#')
   link.attrSet(target.attribute, found)
   if (place === undefined) return null
+  if (place.startsWith('"')) return pointAtText(link, found, place.replace(/^"|"$/g, ''), targets)
   return /^L\d+$/.test(place)
     ? pointAtLine(link, found, place.slice(1), targets)
     : pointAtName(link, found, place, targets)
@@ -149,6 +150,22 @@ function pointAtLine(
   return null
 }
 
+function pointAtText(
+  link: Token,
+  file: string,
+  text: string,
+  { files }: LinkTargets,
+): { message: string; help: string } | null {
+  const lines = (getFileText(files, file) ?? '').split('\n').flatMap((line, i) => (line.includes(text) ? i + 1 : []))
+  if (lines.length !== 1)
+    return {
+      message: `${file} has "${text}" in ${lines.length === 0 ? 'no line' : `${lines.length} lines`} of the starter`,
+      help: 'Quote a part of the line that no other line has.',
+    }
+  link.attrSet('data-line', String(lines[0]))
+  return null
+}
+
 /** The page looks for the name in the learner's version of the file. The learner may have yet to write it. */
 function pointAtName(
   link: Token,
@@ -164,7 +181,7 @@ function pointAtName(
     const others = names.length > 0 ? `It has ${formatCodeList(names)}. ` : ''
     return {
       message: `${file} has no function, class or global variable \`${name}\``,
-      help: `${near ? `Did you mean #${near}? ` : others}To link to a line, write #L and its number.`,
+      help: `${near ? `Did you mean #${near}? ` : others}To link to a line, quote a part of it: #"TEXT".`,
     }
   }
   link.attrSet('data-name', name)

@@ -23,6 +23,7 @@ def store(request):
 `
 const FILES = {
   'start/orders/main.py': START,
+  'start/compose.yaml': 'services:\n  orders:\n    build: ./orders\n    command: uvicorn main:app\n    ports: [8001]\n',
   'start/orders/db.py': 'URL = ""\n',
   'solution/orders/main.py': `${START}\n\ndef refund():\n    pass\n`,
 }
@@ -38,15 +39,17 @@ describe('[D63] a link', () => {
   it.each([
     [
       "[the webhook's handler](file:orders/main.py#L13)",
-      'leads to line 13, in `show_order`, but its words name `webhook`',
+      'leads to line 13, in `show_order`, but its words fit `webhook`',
     ],
-    ['[`store`](file:orders/main.py#webhook)', 'its words name `store`'],
-    ['[`LIMIT`](file:orders/main.py#webhook)', 'its words name `LIMIT`'],
+    ['[`store`](file:orders/main.py#webhook)', 'its words fit `store`'],
+    ['[`LIMIT`](file:orders/main.py#webhook)', 'its words fit `LIMIT`'],
+    ['[the stock](request:create-an-order)', 'its words fit “Show the stock”'],
+    ['[its ports](<file:compose.yaml#"build:">)', 'its words fit `ports: [8001]`'],
     ['[the limit](file:orders/main.py#L2)', 'an empty line'],
-    ['[db.py](file:orders/main.py)', 'its words name orders/db.py'],
+    ['[db.py](file:orders/main.py)', 'its words fit orders/db.py'],
     ['[the refund](file:orders/main.py#refund)', 'has no `refund` at this point'],
-    ['[create another order](request:show-the-stock)', 'its words name “Create an order”'],
-    ['[the logs](panel:traces)', 'its words name “Logs”'],
+    ['[create another order](request:show-the-stock)', 'its words fit “Create an order”'],
+    ['[the logs](panel:traces)', 'its words fit “Logs”'],
   ])('is wrong: %s', (link, message) =>
     expect(check(link).mistakes).toMatchObject([{ message: expect.stringContaining(message) }]),
   )
@@ -56,6 +59,7 @@ describe('[D63] a link', () => {
     '[where the request is stored](file:orders/main.py#webhook)',
     '[`LIMIT` in main.py](file:orders/main.py#LIMIT)',
     '[the limits of a request](file:orders/main.py#webhook)',
+    '[the service](<file:compose.yaml#"build:">)',
     '[try again](request:create-an-order)',
     '[show the stock, before you create an order](request:show-the-stock)',
     '::: exercise Refund\nwhen: check test_one passes\n\nWrite [`refund`](file:orders/main.py#refund).\n:::',

@@ -25,6 +25,22 @@ describe('sections', () => {
 /** The number of lines in the test lesson before its body: ---, the frontmatter, ---, and an empty line. */
 const FRONT_LINES = lessonFiles()['lesson.md']!.split('Hello')[0]!.split('\n').length - 1
 
+describe('a link to a text in a file', () => {
+  const linkTo = (text: string) =>
+    parse(
+      lessonFiles(
+        { 'start/orders/main.py': 'a = 1\nb = 1  # "two"\n' },
+        { body: `[x](<file:orders/main.py#"${text}">)` },
+      ),
+    )
+
+  it('leads to its line', () => expect(linkTo('# "two"').lesson.prose[0]!.html).toContain('data-line="2"'))
+  it.each([
+    ['= 1', 'in 2 lines'],
+    ['c = 1', 'in no line'],
+  ])('is refused for %s', (text, message) => expect(only(linkTo(text)).message).toContain(message))
+})
+
 describe('a link to a function or class', () => {
   const code = {
     'start/orders/main.py': '\nclass Ledger:\n    def store(self): ...\n',
@@ -46,7 +62,7 @@ describe('a link to a function or class', () => {
   it.each([
     ['store', 'Did you mean #Ledger.store?'],
     ['Legder', 'Did you mean #Ledger?'],
-    ['12', 'To link to a line, write #L'],
+    ['12', 'To link to a line, quote a part'],
   ])('is refused for %s, which neither has', (name, help) => {
     const problem = only(linkTo(name))
     expect(problem).toMatchObject({ line: FRONT_LINES + 1, message: expect.stringContaining(`variable \`${name}\``) })

@@ -123,7 +123,12 @@ export function createProof(
     const { broken } = await proveLesson(
       host,
       loaded,
-      { run, fix: !loaded.lesson.sitting, mayFix: (name) => followsResults(draft, name) },
+      {
+        run,
+        textResults: prover.memory.text,
+        fix: !loaded.lesson.sitting,
+        mayFix: (name) => followsResults(draft, name),
+      },
       {
         variant: (report) =>
           signal.aborted || (isFirstDraw && write(editsAfterReport(draft, loaded, report))) || add(report),
