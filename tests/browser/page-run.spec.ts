@@ -9,7 +9,8 @@ async function run(page: Page): Promise<void> {
   await lab(page).getByRole('button', { name: 'Run', exact: true }).click()
   await servicesReady(page, 'orders', 'payments')
 }
-const answered = (page: Page, status: RegExp) => expect(page.getByText(status).first()).toBeVisible(SLOW)
+const answered = (page: Page, status: RegExp) =>
+  expect(page.getByRole('tabpanel').getByText(status).first()).toBeVisible(SLOW)
 
 test('run, ask from the prose, break the link from the prose, ask again, mend it', async ({ page }) => {
   await openLesson(page)

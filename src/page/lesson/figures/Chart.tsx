@@ -61,18 +61,24 @@ function titleOf(drawing: Charted, { bin, value }: Scales): string {
 /** More labels than this would hide the shape. */
 const MAX_LABELS = 6
 
+const STACKED = ['ok', 'unfinished', 'failed'] as const
+
 function Bars({ calls, bin, x, y }: Plot & { calls: DrawnCall[]; bin: Ms }) {
   const bins = listBins(calls, bin)
   const width = x(bin) - x(0) - 1
   const highest = bins.reduce((most, one) => (one.calls.length > most.calls.length ? one : most), bins[0]!)
   const typical = calls.length / bins.length
   return bins.map((one) => {
-    const [all, well] = [one.calls.length, one.calls.filter(({ is }) => is !== 'failed').length]
+    const all = one.calls.length
+    let below = 0
     const left = x(one.at) + 0.5
     return (
       <g key={one.at}>
-        <rect className={styles.ok} x={left} y={y(well)} width={width} height={y(0) - y(well)} />
-        <rect className={styles.failed} x={left} y={y(all)} width={width} height={y(well) - y(all)} />
+        {STACKED.map((is) => {
+          const base = y(below)
+          below += one.calls.filter((call) => call.is === is).length
+          return <rect key={is} className={styles[is]} x={left} y={y(below)} width={width} height={base - y(below)} />
+        })}
         {all > 1 && (bins.length <= MAX_LABELS || (one === highest && all > 2 * typical)) && (
           <text className={styles.value} x={left + width / 2} y={y(all) - 4} textAnchor="middle">
             {all}
