@@ -1,12 +1,27 @@
 import { parseDocument } from 'yaml'
+import { namesOfChecks } from '../contract/check-names.ts'
+import type { Files } from '../contract/files.ts'
 import type { Verdict } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
 import { filterFailed, getCheckName, isByPromise } from './results.ts'
+import { mutantText } from './skeleton.ts'
 import type { Variant } from './variants.ts'
 import type { LessonFiles } from './lesson-host.ts'
 
 /** A placeholder that `check --fix` replaces with the hint that the checks show. */
 export const TO_FILL_IN = 'TODO'
+
+/** Returns the mutant.yaml of a mutant that has not run yet. */
+export const draftMutantText = (checks: Files): string => mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN)
+
+/** Gives each folder in mutants/ a mutant.yaml, if it has none. Returns whether there was such a folder. */
+export async function addMissingMutantFiles(files: LessonFiles, checks: Files): Promise<boolean> {
+  const all = await files.readAll()
+  const folders = new Set(Object.keys(all).flatMap((path) => /^mutants\/[^/]+\//.exec(path)?.[0] ?? []))
+  const missing = [...folders].map((folder) => `${folder}mutant.yaml`).filter((path) => !Object.hasOwn(all, path))
+  for (const path of missing) await files.write(files.pathOf(path), draftMutantText(checks))
+  return missing.length > 0
+}
 
 /**
  * Writes the checks that the mutant fails into its mutant.yaml, if they are the same on every seed, and adds a hint if

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync, readdirSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, writeFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, it } from 'vitest'
 import { listRepositoryFiles } from '../../src/cli/new/repository.ts'
@@ -36,9 +36,13 @@ it('[G7] a new course can be checked at once, and so can all that is added to it
     path.join(mutant, 'orders/main.py'),
     readFileSync(path.join(mutant, 'orders/main.py'), 'utf8').replace('return {"hello": "world"}', 'raise ValueError'),
   )
+  // An author may also make a mutant's folder by hand.
+  const byHand = path.join(course, lesson, 'mutants/by-hand')
+  cpSync(path.join(mutant, 'orders'), path.join(byHand, 'orders'), { recursive: true })
   const checked = await faultline(course, 'check', '--fix', '--to-diffs', '--jobs', '1')
   expect(checked, checked.stdout).toMatchObject({ code: 0, stderr: '' })
-  expect(checked.stdout).toContain('2 lessons, 7 variants')
+  expect(checked.stdout).toContain('2 lessons, 12 variants')
+  expect(readdirSync(byHand).sort()).toEqual(['mutant.diff', 'mutant.yaml'])
   expect(readdirSync(mutant).sort()).toEqual(['mutant.diff', 'mutant.yaml'])
   expect(readFileSync(path.join(mutant, 'mutant.diff'), 'utf8')).toContain(
     '-    return {"hello": "world"}\n+    raise ValueError\n',

@@ -7,6 +7,7 @@ import { plural } from '../../lib/plural.ts'
 import { checkDefence } from '../../authoring/check-defence.ts'
 import { isWholeCheck, type CheckOptions, type LessonReport } from '../../authoring/check-lesson.ts'
 import { rankByCost } from '../../authoring/check-budget.ts'
+import { addMissingMutantFiles } from '../../authoring/fix-mutant.ts'
 import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { resolveLessons } from '../../node/resolve-lessons.ts'
@@ -113,7 +114,7 @@ async function checkOne(
   inTurn: InTurn,
 ): Promise<LessonReport> {
   const { folder: dir, chosenBy } = place
-  const loaded = await loadLesson(dir, chosenBy)
+  let loaded = await loadLesson(dir, chosenBy)
   const isReadOnly = isReadOnlyLesson(place)
   const options = isReadOnly ? { ...asked, fix: false } : asked
   const { id, title } = loaded.lesson
@@ -124,6 +125,7 @@ async function checkOne(
   if (asked.toDiffs && isReadOnly) line(dim('  This lesson is built in, so --to-diffs does not change it.'))
   try {
     const host = lessonHostOnDisk(place, await loadWorld(dir), pool)
+    if (options.fix && (await addMissingMutantFiles(host, loaded.lesson.checks))) loaded = await host.load()
     const unarchived = archiveNote(loaded)
     if (unarchived !== '') warnOnce(unarchived)
     if (asked.toDiffs && !isReadOnly && loaded.problems.length === 0) {

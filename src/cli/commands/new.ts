@@ -4,7 +4,6 @@ import { toFileBytes, type Files } from '../../contract/files.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
-import { namesOfChecks } from '../../contract/check-names.ts'
 import { resolveLessonName } from '../../course/lesson/lesson-names.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { OK } from '../../node/errors.ts'
@@ -13,8 +12,8 @@ import { builtInParts, loadNamed, openCourse } from '../../node/find-lessons.ts'
 import { addToList, partsText } from '../new/course-list.ts'
 import { draftFromLesson, draftFromTemplate } from '../new/lesson-origin.ts'
 import { listRepositoryFiles } from '../new/repository.ts'
-import { courseText, mutantText, newLessonFiles, nextFolderName, OF_EXAMPLE } from '../../authoring/skeleton.ts'
-import { TO_FILL_IN } from '../../authoring/fix-mutant.ts'
+import { courseText, newLessonFiles, nextFolderName, OF_EXAMPLE } from '../../authoring/skeleton.ts'
+import { draftMutantText } from '../../authoring/fix-mutant.ts'
 import { printLine } from '../output/print.ts'
 
 /**
@@ -111,7 +110,7 @@ export async function newMutant(given: string, name: string): Promise<number> {
     )
   const mutant = path.join(lesson, 'mutants', slug(named(name)))
   if (await isThere(mutant)) throw new UsageError(`${mutant} already exists. Choose another name.`)
-  await writeAll(mutant, { ...solution, 'mutant.yaml': mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN) })
+  await writeAll(mutant, { ...solution, 'mutant.yaml': draftMutantText(checks) })
   said(
     mutant,
     `make one mistake in its files, then: npx faultline check ${lesson} --mutant ${path.basename(mutant)} --fix --to-diffs`,

@@ -40,7 +40,7 @@ function readMutant(
       line: 1,
       key: '',
       message: `the mutant ${name} has no mutant.yaml`,
-      help: 'Add one with fails: [names of checks] and hint: "text that must show".',
+      help: 'Add one with fails: [names of checks] and hint: "text that must show". `faultline check --fix` writes it.',
     })
     return null
   }
