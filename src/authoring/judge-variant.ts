@@ -88,11 +88,12 @@ function ownFindings(seed: number, results: CheckResult[], variant: Variant, log
 
 /** [D40] The checks up to this step pass, and the next step still has something to do. */
 function stepFindings(seed: number, results: CheckResult[], { step }: Variant, logOf: ServiceLogLookup): Finding[] {
-  const { passes = null, next } = step ?? {}
+  const { passes = null, next, askedAt = {} } = step ?? {}
+  const withPlace = (name: string): string => (Object.hasOwn(askedAt, name) ? `${askedAt[name]}: ${name}` : name)
   const failed = filterFailed(results)
   const findings = failed
     .filter((result) => passes?.includes(getCheckName(result)) ?? true)
-    .map((result) => finding(`${getCheckName(result)} fails after this step`, result, logOf))
+    .map((result) => finding(`${withPlace(getCheckName(result))} fails after this step`, result, logOf))
   if (!next || failed.some((result) => next.checks.includes(getCheckName(result)))) return findings
   const why = 'give that step a check that fails until it is done, or merge the two steps'
   return [...findings, { what: `the checks of the next step, "${next.title}", already pass`, seed, why, more: '' }]

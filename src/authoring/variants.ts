@@ -1,6 +1,7 @@
 import type { Files } from '../contract/files.ts'
 import type { Lab } from '../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
+import type { Cue } from '../contract/lesson-script.ts'
 import { buildStarterFiles } from '../contract/milestones.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { overlay } from '../course/lesson/overlay.ts'
@@ -31,6 +32,8 @@ export interface Variant {
 interface StepProof {
   /** The checks that must pass, or null for all. */
   passes: string[] | null
+  /** Where lesson.md asks for each check, as in `lesson.md:12`. */
+  askedAt: Record<string, string>
   /** The next step that asks for code. One of its checks must still fail. */
   next?: { title: string; checks: string[] }
 }
@@ -44,7 +47,7 @@ interface VariantChoice {
 /** Returns the starter, the steps, the solution and each mutant of a lesson; or only the requested ones. */
 export function listLessonVariants(
   { pathOf }: LessonFiles,
-  { lesson, mutants }: LoadedLesson,
+  { lesson, mutants, script = [] }: LoadedLesson,
   choice: VariantChoice,
 ): Variant[] {
   const { mutant } = choice
@@ -55,7 +58,7 @@ export function listLessonVariants(
   const solution = { 'solution/': lesson.solution }
   const all: Plan[] = [
     { kind: 'starter', name: 'starter', layers: {}, fails: [], hint: '' },
-    ...stepPlans(lesson),
+    ...stepPlans(lesson, locateChecks(lesson, script, pathOf('lesson.md'))),
     { kind: 'solution', name: 'solution', layers: solution, fails: [], hint: '' },
     ...mutants.map(({ name, overlay: own, fails, hint }) => ({
       kind: 'mutant' as const,
@@ -72,7 +75,19 @@ export function listLessonVariants(
     .map((plan) => variantOf(pathOf, plan.kind === 'step' ? {} : buildStarterFiles(lesson), plan))
 }
 
-function stepPlans(lesson: Lesson): Plan[] {
+/** The first step that waits for a check counts. */
+function locateChecks({ steps = [] }: Lesson, script: readonly Cue[], file: string): StepProof['askedAt'] {
+  const places = script.flatMap((cue) =>
+    cue.is !== 'end of step'
+      ? []
+      : steps[cue.step]!.when.flatMap((one, i) =>
+          one.on === 'check' && one.name ? [[one.name, `${file}:${cue.lines[i]}`]] : [],
+        ),
+  )
+  return Object.fromEntries(places.toReversed())
+}
+
+function stepPlans(lesson: Lesson, askedAt: StepProof['askedAt']): Plan[] {
   const steps = codingSteps(lesson)
   // If such a step has nothing left to change, it is done before the learner reads it.
   const isOnlyCode = ({ id, checks }: CodingStep): boolean =>
@@ -82,7 +97,11 @@ function stepPlans(lesson: Lesson): Plan[] {
     const later = steps.slice(i + 1)
     const next = later.find(({ before, after: changed }) => before !== changed) ?? later.slice(0, 1).find(isOnlyCode)
     const passes = checksOfSteps(next ? steps.slice(0, steps.indexOf(next)) : steps)
-    const step = { passes, ...(next?.checks?.length ? { next: { title: next.title, checks: next.checks } } : {}) }
+    const step = {
+      passes,
+      askedAt,
+      ...(next?.checks?.length ? { next: { title: next.title, checks: next.checks } } : {}),
+    }
     return [{ kind: 'step', name: id, layers: { [`${stepDiffPath(id)}: `]: after }, fails: [], hint: '', step }]
   })
 }

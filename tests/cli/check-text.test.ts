@@ -91,7 +91,7 @@ it('[D60] [D62] [D64] a text that can be followed passes, and rewording it runs 
   expect(await check('--no-cache')).toMatchObject({
     code: 0,
     reports: [
-      { name: 'exercises', problems: [], summary: 'following it ticks 3 exercises', cached: false },
+      { name: 'exercises', problems: [], summary: '3 exercises ticked', cached: false },
       { name: 'prediction 1', problems: [], summary: expect.stringContaining('greeter returned 200 OK after 2 s') },
     ],
   })

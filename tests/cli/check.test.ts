@@ -55,7 +55,12 @@ describe('faultline check', () => {
     const { stdout } = await faultline(dir, 'check', '--steps', '--json', '--jobs', '1')
     expect((JSON.parse(stdout) as Report).lessons.map(({ variants }) => variants)).toMatchObject([
       [{ kind: 'step', name: 'status', ok: true }],
-      [{ ok: false, problems: [expect.stringContaining('test_status fails after this step on seeds 1, 2')] }],
+      [
+        {
+          ok: false,
+          problems: [expect.stringMatching(/lesson\.md:\d+: test_status fails after this step on seeds 1, 2/)],
+        },
+      ],
       [{ ok: false, problems: [expect.stringContaining('the next step, "says_hello", already pass')] }],
     ])
   })

@@ -1,9 +1,15 @@
+import type { FigurePanel } from '../../contract/figure.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { formatProblem } from '../../contract/usage-error.ts'
+import { describeDrawing } from '../../views/figures/describe.ts'
 import type { Cache } from '../cache-port.ts'
 import type { LessonHost } from '../lesson-host.ts'
 import type { VariantReport } from '../variant-report.ts'
 import { drawFigure, planFigures } from './draw-figure.ts'
+
+/** With these numbers, an author can check the caption without a browser. */
+const describe = ({ label, drawing }: FigurePanel): string =>
+  `${label && `${label}: `}${describeDrawing(drawing, 1000).summary}`
 
 /** [D92] Runs a lesson's figures, and reports each. */
 export const checkFigures = (host: LessonHost, loaded: LoadedLesson, cache?: Cache): Promise<VariantReport>[] =>
@@ -24,7 +30,14 @@ export const checkFigures = (host: LessonHost, loaded: LoadedLesson, cache?: Cac
       wallMs,
       results: [],
     }
-    if ('panels' in outcome) return { ...report, ok: true, summary: 'is drawn', problems: [], cached: outcome.isCached }
+    if ('panels' in outcome)
+      return {
+        ...report,
+        ok: true,
+        summary: outcome.panels.map(describe).join(' '),
+        problems: [],
+        cached: outcome.isCached,
+      }
     const problem = formatProblem({ ...outcome.mistake, file: host.pathOf('lesson.md'), key: '' })
     return { ...report, ok: false, summary: 'cannot be drawn', problems: [problem] }
   })

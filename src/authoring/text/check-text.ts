@@ -85,7 +85,7 @@ export function checkText(
         const stage = new HeldRun(runtime, runOf, world)
         const mistakes = [...inEdits, ...(await playSteps(stage, lesson, moves).finally(() => stage.stop()))]
         const summary =
-          mistakes.length > 0 ? 'the text cannot be followed' : `following it ticks ${plural(steps.length, 'exercise')}`
+          mistakes.length > 0 ? 'the text cannot be followed' : `${plural(steps.length, 'exercise')} ticked`
         return { summary, mistakes }
       }),
     )

@@ -7,7 +7,7 @@ export interface Candidate {
   details: string
 }
 
-const FILLERS = new Set('a an the of to for in on at is are it its and with'.split(' '))
+const FILLERS = new Set('a an the of to for in on at is are it its and with from by as'.split(' '))
 /** What any link may say, whatever its target. */
 const VAGUE = new Set(
   stemsOf(

@@ -57,7 +57,8 @@ export function whyUnseen({ selector, text }: Target): string {
   const coverOf = (element: Element, { box }: Line): Element | undefined =>
     [box.left + 2, (box.left + box.right) / 2, box.right - 2]
       .map((x) => document.elementFromPoint(x, (box.top + box.bottom) / 2) ?? element)
-      .find((top) => !element.contains(top) && !top.contains(element))
+      // A splitter can be grabbed from a few transparent pixels beside it.
+      .find((top) => !element.contains(top) && !top.contains(element) && top.role !== 'separator')
 
   const whyHidden = (element: Element, wanted: Line[]): string => {
     const isWhole = text !== undefined
