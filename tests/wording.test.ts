@@ -53,9 +53,9 @@ function phrasesOf(value: unknown): string[] {
 
 const markdown = new MarkdownIt()
 
-/** Returns each paragraph without its code, its former titles (`was:`) and the text of links to other sites. */
+/** Returns each paragraph without its code, its former titles (`was:`), its figures' views and the text of links to other sites. */
 function proseOf(source: string): string[] {
-  return markdown.parse(source.replace(/^ *was: .*$/gm, ''), {}).map(({ children }) => {
+  return markdown.parse(source.replace(/^ *(was|view): .*$/gm, ''), {}).map(({ children }) => {
     let isQuoted = false
     const words = (children ?? []).map((token) => {
       if (token.type.startsWith('link_')) isQuoted = String(token.attrGet('href')).startsWith('http')

@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml'
 import { namesOfChecks } from '../contract/check-names.ts'
-import type { Files } from '../contract/files.ts'
 import type { Verdict } from '../contract/grade.ts'
+import type { Lesson } from '../contract/lesson.ts'
 import { isNotStarted } from './service-log.ts'
 import { filterFailed, getCheckName, isByPromise } from './results.ts'
 import { mutantText } from './skeleton.ts'
@@ -12,10 +12,11 @@ import type { LessonFiles } from './lesson-host.ts'
 export const TO_FILL_IN = 'TODO'
 
 /** Returns the mutant.yaml of a mutant that has not run yet. */
-export const draftMutantText = (checks: Files): string => mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN)
+export const draftMutantText = (checks: Lesson['checks']): string =>
+  mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN)
 
 /** Gives each folder in mutants/ a mutant.yaml, if it has none. Returns whether there was such a folder. */
-export async function addMissingMutantFiles(files: LessonFiles, checks: Files): Promise<boolean> {
+export async function addMissingMutantFiles(files: LessonFiles, checks: Lesson['checks']): Promise<boolean> {
   const all = await files.readAll()
   const folders = new Set(Object.keys(all).flatMap((path) => /^mutants\/[^/]+\//.exec(path)?.[0] ?? []))
   const missing = [...folders].map((folder) => `${folder}mutant.yaml`).filter((path) => !Object.hasOwn(all, path))

@@ -77,12 +77,9 @@ export function listLessonVariants(
 
 /** The first step that waits for a check counts. */
 function locateChecks({ steps = [] }: Lesson, script: readonly Cue[], file: string): StepProof['askedAt'] {
-  const places = script.flatMap((cue) =>
-    cue.is !== 'end of step'
-      ? []
-      : steps[cue.step]!.when.flatMap((one, i) =>
-          one.on === 'check' && one.name ? [[one.name, `${file}:${cue.lines[i]}`]] : [],
-        ),
+  const lines = script.flatMap((cue) => (cue.is === 'end of step' ? [cue.lines] : []))
+  const places = steps.flatMap(({ when }, step) =>
+    when.flatMap((one, i) => (one.on === 'check' && one.name ? [[one.name, `${file}:${lines[step]?.[i] ?? 1}`]] : [])),
   )
   return Object.fromEntries(places.toReversed())
 }

@@ -40,9 +40,9 @@ describe('[AU8] in the text', async () => {
 
   it('acts become an exercise that the lesson can tick off', async () => {
     const crash: Act = { seq: 0, at: 0, type: 'crash', process: 'orders' }
-    const { problems, lesson } = await readWith(withExercise(text, [...ACTS, crash], 'See *it* fail').source)
+    const { problems, lesson, script } = await readWith(withExercise(text, [...ACTS, crash], 'See *it* fail').source)
     expect(problems).toEqual([])
-    expect(lesson.faults).toMatchObject([{ name: 'Slow [orders]', spec: { latency: 3000 } }])
+    expect(lesson.faults).toMatchObject([...text.faults, { name: 'Slow [orders]', spec: { latency: 3000 } }])
     expect(lesson.steps!.at(-1)!.when).toMatchObject([
       { to: { method: 'POST', path: '/orders' }, gets: { status: '201' } },
       { on: 'fault', is: 'armed' },
@@ -50,6 +50,7 @@ describe('[AU8] in the text', async () => {
       { on: 'fault', is: 'cleared' },
       { on: 'service', is: 'crashed' },
     ])
+    expect(script!.at(-2)).toMatchObject({ acts: [{ do: 'crash', service: 'orders' }] })
   })
 
   it('a request that the lesson has is not saved again', () => {

@@ -65,7 +65,7 @@ export function planMoves(lesson: PlayedLesson, written: readonly Cue[]): { move
       mistakes.push({
         line: lines[i]!,
         message: `“${title}” waits for an edit of ${condition.path}, but nothing has changed that file by then`,
-        help: `If the edit is no part of the solution, link its words to <do:edit ${condition.path} 'OLD' 'NEW'>.`,
+        help: `If the edit is not part of the solution, link its words to <do:edit ${condition.path} 'OLD' 'NEW'>.`,
       })
     }
   }

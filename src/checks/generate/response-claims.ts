@@ -1,4 +1,5 @@
 import type { Probe } from '../../contract/swarm.ts'
+import { groupBy } from '../../lib/group-by.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { escapeForFString, quotePython } from '../../lib/python-codegen.ts'
@@ -104,7 +105,7 @@ export function writeResponseClaim(claim: ResponseClaim, exchange: Exchange): st
 }
 
 function sameStatuses({ what, outcomes }: Exchange): string[] {
-  const counts = [...Map.groupBy(outcomes, ({ status }) => status)].sort(([a], [b]) => a - b)
+  const counts = [...groupBy(outcomes, ({ status }) => status)].sort(([a], [b]) => a - b)
   return [
     'statuses = sorted(response.status for response in responses)',
     `expected = ${counts.map(([status, some]) => `[${status}] * ${some.length}`).join(' + ')}`,

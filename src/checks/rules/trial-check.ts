@@ -1,5 +1,6 @@
 import type { Injected, Scenario, WrittenCheck } from '../../contract/swarm.ts'
 import type { PlainRequest, Step as WorkloadStep } from '../../contract/workload.ts'
+import { groupBy } from '../../lib/group-by.ts'
 import { MS, type Ns } from '../../lib/time.ts'
 import { toOutcome } from '../generate/acts.ts'
 import type { ResponseClaim } from '../generate/response-claims.ts'
@@ -78,7 +79,7 @@ function endOfCheck({ request, claim }: RuleViolation, run: Run): Ns {
 /** Copies that were sent at once become one step. */
 function toSends(sent: SentRequest[], { request, write, claim }: RuleViolation, run: Run, control: Run): Send[] {
   const [first, end] = [Math.min(...run.trial.faults.map(({ at }) => at)), endOfFaults(run.trial)]
-  return [...Map.groupBy(sent, ({ at }) => at).values()].map((copies) => {
+  return [...groupBy(sent, ({ at }) => at).values()].map((copies) => {
     const one = copies.at(-1)!
     const claims: ResponseClaim[] = [
       ...(one === run.sent[write ?? -1] ? [{ kind: 'promises' } as const] : []),

@@ -125,7 +125,7 @@ async function checkOne(
   if (asked.toDiffs && isReadOnly) line(dim('  This lesson is built in, so --to-diffs does not change it.'))
   try {
     const host = lessonHostOnDisk(place, await loadWorld(dir), pool)
-    if (options.fix && (await addMissingMutantFiles(host, loaded.lesson.checks))) loaded = await host.load()
+    if (options.fix && (await addMissingMutantFiles(host, loaded.lesson.checks))) loaded = await loadLesson(dir)
     const unarchived = archiveNote(loaded)
     if (unarchived !== '') warnOnce(unarchived)
     if (asked.toDiffs && !isReadOnly && loaded.problems.length === 0) {

@@ -1,7 +1,7 @@
 import type { TextLink } from '../../../src/contract/lesson-script.ts'
 import type { Locator, Page } from '../test.ts'
 
-/** The caption of a code block links to its file too, but is no part of the script. */
+/** The caption of a code block links to its file too, but is not part of the script. */
 export const locateLink = (page: Page, { kind, target, nth }: TextLink): Locator =>
   page.locator(`article a[data-${kind}=${JSON.stringify(target)}]:not(figcaption a)`).nth(nth)
 

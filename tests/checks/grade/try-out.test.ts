@@ -26,6 +26,7 @@ const tried = (saved: Pick<Lesson, 'faults' | 'requests'>, files: Record<string,
       runtime: fakeRuntime({
         async check({ run, checks }, listener) {
           const graded = await grade(run.files as Record<string, string>, checks as Record<string, string>)
+          for (const result of graded.results) listener.result(result)
           for (const [id, events] of graded.logs) listener.log(id.split('@')[0]!, 1, events)
           return graded
         },

@@ -83,7 +83,7 @@ request: create-an-order
     }),
   )
 
-  it('reads any actions, or says what is wrong with them', () => {
+  it('reads any actions, or says what is wrong with them', async () => {
     const words = `send inject clear crash wait kubectl edit solve meanwhile orders a.py 3 times 1s ; ' " \\`.split(' ')
     const targets = { requests: [], faults: [], services: ['orders'], files: ['a.py'], checks: [] }
     const isHandled = (text: string): boolean => {
@@ -94,7 +94,7 @@ request: create-an-order
       }
     }
     const texts = fc.array(fc.oneof(fc.constantFrom(...words), fc.string())).map((parts) => parts.join(' '))
-    fc.assert(fc.property(texts, isHandled), { seed: 1, numRuns: 500 })
+    await fc.assert(fc.property(texts, isHandled), { seed: 1, numRuns: 500 })
   })
 })
 

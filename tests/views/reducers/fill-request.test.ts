@@ -26,10 +26,10 @@ it("[D62] takes the latest field or header from the learner's own responses", ()
   })
 })
 
-it('[D62] a filled request fits its template', () => {
+it('[D62] a filled request fits its template', async () => {
   const templates = fc.array(fc.constantFrom('a', 'b', '/', '{{id}}')).map((parts) => parts.join(''))
   const fits = (template: string, id: string): boolean =>
     fitsTemplate(template, fillRequest(saved(template), [response(JSON.stringify({ id }))]).request.body)
-  fc.assert(fc.property(templates, fc.string({ unit: fc.constantFrom('a', 'b') }), fits), { seed: 1 })
+  await fc.assert(fc.property(templates, fc.string({ unit: fc.constantFrom('a', 'b') }), fits), { seed: 1 })
   expect(['/a/1/c', '/b/1/b', '/a/b'].filter((path) => fitsTemplate('/a/{{id}}/b', path))).toEqual([])
 })

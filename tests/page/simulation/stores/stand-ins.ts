@@ -12,7 +12,7 @@ export { localRuntime } from './lab.ts'
 
 export const site = SITE
 export const { cards } = SITE
-export const [title, summary, audience, puzzles, worlds] = ['', '', undefined, undefined, {}]
+export const [title, summary, audience, front, puzzles, worlds] = ['', '', undefined, undefined, undefined, {}]
 export const versions = { faultline: `v${SITE.version}`, course: `v${SITE.version}` }
 export default SITE.reviews
 
