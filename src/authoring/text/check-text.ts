@@ -34,7 +34,8 @@ export function checkText(
   cache: Cache = noCache,
 ): { reports: Promise<VariantReport>[]; notes: string[] } {
   const { lesson, script } = loaded
-  if (script === undefined) return { reports: [], notes: [] }
+  // A course cannot change the text of a built-in lesson, whose edition may be older than the player.
+  if (script === undefined || loaded.chosenBy !== undefined) return { reports: [], notes: [] }
   const { moves, mistakes: inEdits } = planMoves(lesson, script)
   const format = (mistake: Mistake): string => formatProblem({ ...mistake, file: host.pathOf('lesson.md'), key: '' })
   // In the page's lab, machines always differ.

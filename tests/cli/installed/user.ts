@@ -59,7 +59,7 @@ export const handlers = [http.get('http://outside.example/', async () => { await
 `,
   )
   const checked = faultline('check')
-  expect(checked, checked.stdout).toMatchObject({ ...quiet, stdout: expect.stringContaining('1 lesson, 3 variants') })
+  expect(checked, checked.stdout).toMatchObject({ ...quiet, stdout: expect.stringContaining('1 lesson, 5 variants') })
 
   fs.cpSync(at(LESSON, 'solution'), at('submissions/learner-one'), { recursive: true })
   expect(faultline('grade', 'submissions', '--lesson', LESSON, '--out', 'results')).toMatchObject({ status: 0 })
