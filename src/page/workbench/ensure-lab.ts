@@ -15,7 +15,9 @@ function startIfDown({ run }: Stores): void {
 
 /** Sends a request into the running lab, whatever state its service is in. */
 export function sendNow({ run, ui }: Pick<LessonStores, 'run' | 'ui'>, saved: SavedRequest): void {
-  const { request: filled, missing } = fillRequest(saved, run.getState().events)
+  // What the learner has typed is sent as it is.
+  const { request: filled, missing } =
+    saved.name === '' ? { request: saved, missing: [] } : fillRequest(saved, run.getState().events)
   const { name: _name, times, ...request } = filled
   if (missing.length > 0) plainToast(`No earlier response has “${missing[0]}”, so it was not filled in.`)
   ui.getState().setSending(saved, false)

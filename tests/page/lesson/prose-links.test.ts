@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { createStores } from '../../../src/page/shell/stores/stores.ts'
 import { followProseLink } from '../../../src/page/lesson/prose-links.ts'
+import { sendNow } from '../../../src/page/workbench/ensure-lab.ts'
 import { fakeBrowser, lesson, settle } from '../fakes.ts'
 import { fakeRuntime } from '../fake-runtime.ts'
 
@@ -86,4 +87,15 @@ describe('[U16] a link in a lesson\u2019s text', () => {
     expect(stores.ui.getState()).toMatchObject({ panel: 'traces', cursor: 1.5e9 })
     expect(lab.places).toEqual([])
   })
+})
+
+it('[D62] a saved request gets a value from an earlier response, and a typed one does not', async () => {
+  const { stores, lab } = await open(true)
+  const body = { text: '{"id": "o-7"}', size: 13 }
+  const exchange = { exchange: 1, conn: 1, from: 'client', to: 'orders', sent: 3e9, request: 'r' }
+  lab.emit({ kind: 'http.response', t: 3e9, process: 'client', status: 201, headers: [], body, ...exchange })
+  await settle()
+  const request = { method: 'POST', url: 'http://orders:8001/pay', headers: [], body: '{{id}}' }
+  for (const name of ['Pay', '']) sendNow(stores, { ...request, name })
+  expect(lab.commands).toMatchObject([{ request: { body: 'o-7' } }, { request: { body: '{{id}}' } }])
 })
