@@ -15,3 +15,10 @@ export async function requestRun(
   if (lab === null) throw new Error(problems.map(({ file, message }) => `${file}: ${message}`).join('\n'))
   return runRequest(files, await host.withPackages(files, lab), seeds[0] ?? 1, machinesDiffer)
 }
+
+/** The same for a run that stands for the learner's lab in the page, where machines always differ. */
+export const requestLearnerRun = (
+  host: Pick<LessonHost, 'withPackages'>,
+  { seeds }: Pick<Lesson, 'seeds'>,
+  files: Files,
+): Promise<RunRequest> => requestRun(host, { seeds, machinesDiffer: true }, files)

@@ -1,9 +1,9 @@
 import type { FigurePanel } from '../../contract/figure.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import { formatProblem } from '../../contract/usage-error.ts'
 import { describeDrawing } from '../../views/figures/describe.ts'
 import type { Cache } from '../cache-port.ts'
 import type { LessonHost } from '../lesson-host.ts'
+import { reportOnText } from '../text/text-report.ts'
 import type { VariantReport } from '../variant-report.ts'
 import { drawFigure, planFigures } from './draw-figure.ts'
 
@@ -21,23 +21,9 @@ export const checkFigures = (host: LessonHost, loaded: LoadedLesson, cache?: Cac
         return task(runtime).finally(() => (wallMs += Math.round(performance.now() - started)))
       })
     const outcome = await drawFigure({ ...host, inSandbox: timed }, loaded.lesson, figure, cache)
-    const report = {
-      kind: 'text' as const,
-      name: `figure ${i + 1}`,
-      broken: false,
-      points: 0,
-      pointsMax: 0,
-      wallMs,
-      results: [],
-    }
-    if ('panels' in outcome)
-      return {
-        ...report,
-        ok: true,
-        summary: outcome.panels.map(describe).join(' '),
-        problems: [],
-        cached: outcome.isCached,
-      }
-    const problem = formatProblem({ ...outcome.mistake, file: host.pathOf('lesson.md'), key: '' })
-    return { ...report, ok: false, summary: 'cannot be drawn', problems: [problem] }
+    const name = `figure ${i + 1}`
+    if ('mistake' in outcome)
+      return { ...reportOnText(host, name, { summary: 'cannot be drawn', mistakes: [outcome.mistake] }), wallMs }
+    const summary = outcome.panels.map(describe).join(' ')
+    return { ...reportOnText(host, name, { summary, mistakes: [] }), wallMs, cached: outcome.isCached }
   })

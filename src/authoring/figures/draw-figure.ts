@@ -8,7 +8,7 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import { findExcess, isEmpty } from '../../views/figures/draw-run.ts'
 import { noCache, type Cache } from '../cache-port.ts'
 import type { LessonHost } from '../lesson-host.ts'
-import { requestRun } from '../request-run.ts'
+import { requestLearnerRun } from '../request-run.ts'
 import { planMoves, type Mistake } from '../text/moves.ts'
 import { runFigure } from './run-figure.ts'
 
@@ -49,8 +49,7 @@ export async function drawFigure(
   let isCached = true
   try {
     for (const { label, files, hasSolution } of figure.versions) {
-      // In the page's lab, machines always differ.
-      const request = await requestRun(host, { seeds: lesson.seeds, machinesDiffer: true }, files)
+      const request = await requestLearnerRun(host, lesson, files)
       const found = await cache({ run: { ...request, runId: '' }, view, before, acts }, host.world, (world) =>
         host.inSandbox((runtime) => runFigure(runtime, request, world, figure)),
       )

@@ -4,25 +4,20 @@ import type { CueOf } from '../../contract/lesson-script.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
-import { formatProblem } from '../../contract/usage-error.ts'
 import { listPredictionActions, runForLog } from '../../course/review/trial-log.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { noCache, type Cache } from '../cache-port.ts'
 import { checkFigures } from '../figures/check-figures.ts'
 import type { LessonHost } from '../lesson-host.ts'
-import { requestRun } from '../request-run.ts'
+import { requestLearnerRun } from '../request-run.ts'
 import type { VariantReport } from '../variant-report.ts'
 import { checkLinks } from './check-links.ts'
 import { HeldRun } from './held-run.ts'
 import { judgePrediction } from './judge-prediction.ts'
-import { planMoves, type Mistake, type Move } from './moves.ts'
+import { planMoves, type Move } from './moves.ts'
 import { playSteps } from './play-steps.ts'
-
-interface Judgement {
-  summary: string
-  mistakes: Mistake[]
-}
+import { formatMistake, reportOnText, type Judgement } from './text-report.ts'
 
 /** What of a move decides a result. Rewording the text changes none of it. */
 const essenceOf = ({ cue, act }: Move): unknown => act ?? (cue.is === 'action' ? cue.link?.kind : cue.is)
@@ -37,15 +32,7 @@ export function checkText(
   // A course cannot change the text of a built-in lesson, whose edition may be older than the player.
   if (script === undefined || loaded.chosenBy !== undefined) return { reports: [], notes: [] }
   const { moves, mistakes: inEdits } = planMoves(lesson, script)
-  const format = (mistake: Mistake): string => formatProblem({ ...mistake, file: host.pathOf('lesson.md'), key: '' })
-  // In the page's lab, machines always differ.
-  const runOf = (files: Files): Promise<RunRequest> => requestRun(host, { ...lesson, machinesDiffer: true }, files)
-
-  function report(name: string, { summary, mistakes }: Judgement): VariantReport {
-    const problems = mistakes.toSorted((a, b) => a.line - b.line).map(format)
-    const ok = problems.length === 0
-    return { kind: 'text', name, ok, broken: false, summary, problems, points: 0, pointsMax: 0, wallMs: 0, results: [] }
-  }
+  const runOf = (files: Files): Promise<RunRequest> => requestLearnerRun(host, lesson, files)
 
   /** Only a run without mistakes is kept, so no kept result has a line that may have moved. */
   const inSandbox = (
@@ -59,10 +46,14 @@ export function checkText(
         const run = { ...(await runOf({ ...lesson.start, ...lesson.solution })), runId: '' }
         const found = await cache({ lesson: host.id, run, text: inputs }, host.world, (world) => judge(runtime, world))
         if (found.value.mistakes.length === 0) found.keep()
-        return { ...report(name, found.value), wallMs: Math.round(performance.now() - started), cached: found.isCached }
+        return {
+          ...reportOnText(host, name, found.value),
+          wallMs: Math.round(performance.now() - started),
+          cached: found.isCached,
+        }
       })
       .catch((error: unknown) => ({
-        ...report(name, { summary: 'could not be checked', mistakes: [] }),
+        ...reportOnText(host, name, { summary: 'could not be checked', mistakes: [] }),
         ok: false,
         broken: true,
         problems: [getErrorMessage(error)],
@@ -72,7 +63,11 @@ export function checkText(
   const reports: Promise<VariantReport>[] = []
   const links = checkLinks(lesson, moves)
   if (links.mistakes.length > 0)
-    reports.push(Promise.resolve(report('links', { summary: 'not all lead where they say', mistakes: links.mistakes })))
+    reports.push(
+      Promise.resolve(
+        reportOnText(host, 'links', { summary: 'not all lead where they say', mistakes: links.mistakes }),
+      ),
+    )
   const versions = [...new Set(moves.map(({ files }) => files))]
   const played = {
     steps,
@@ -92,7 +87,7 @@ export function checkText(
     )
   for (const { cue, files } of moves) if (cue.is === 'prediction') reports.push(checkPrediction(cue, files))
   reports.push(...checkFigures(host, loaded, cache))
-  return { reports, notes: links.notes.map(format) }
+  return { reports, notes: links.notes.map((note) => formatMistake(host, note)) }
 
   function checkPrediction(cue: CueOf<'prediction'>, files: Files): Promise<VariantReport> {
     const prediction = lesson.predictions![cue.prediction]!
